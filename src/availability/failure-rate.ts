@@ -1,5 +1,5 @@
 /** Converts between an MTBF and the probability of a failure. Failures are independent, and do not depend on age. */
-import type { Lang } from '../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { yearHours } from './downtime.ts';
 import { readQuantity } from './notation/quantity.ts';
 

@@ -2,7 +2,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { writeSite } from '../site/build/site-files.ts';
+import { writeSite } from '#site/build/site-files.ts';
 import { packagedSite, SITE_OPTIONS, settingsFrom } from './site.ts';
 
 export function exportSite(args: readonly string[]): void {

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import sirv from 'sirv';
-import { type SiteFiles, writeSite } from '../site/build/site-files.ts';
+import { type SiteFiles, writeSite } from '#site/build/site-files.ts';
 import { packagedSite, SITE_OPTIONS, settingsFrom } from './site.ts';
 
 function parsePort(text: string): number {

@@ -1,8 +1,8 @@
 /** The site that comes with the installed package. */
 import { readFileSync } from 'node:fs';
-import { siteFor, unzipSite } from '../site/build/portable.ts';
-import { type HostingSettings, parseBase, parseLink, parseOrigin } from '../site/build/settings.ts';
-import type { SiteFiles } from '../site/build/site-files.ts';
+import { siteFor, unzipSite } from '#site/build/portable.ts';
+import { type HostingSettings, parseBase, parseLink, parseOrigin } from '#site/build/settings.ts';
+import type { SiteFiles } from '#site/build/site-files.ts';
 
 export const SITE_OPTIONS = {
   base: { type: 'string' },

@@ -1,6 +1,6 @@
 /** The values that the report assumes where the pasted output says nothing. The user can change them. */
 import * as z from 'zod/mini';
-import { integer } from '../course/start/cluster-schema.ts';
+import { integer } from '#course/start/cluster-schema.ts';
 import type { Inventory } from './inventory.ts';
 
 export const ASSUMPTION_RANGES = { diskGb: [10, 100_000], bootSeconds: [1, 900] } as const;

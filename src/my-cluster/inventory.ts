@@ -4,7 +4,7 @@
  */
 
 import * as z from 'zod/mini';
-import { integer, list, name } from '../course/start/cluster-schema.ts';
+import { integer, list, name } from '#course/start/cluster-schema.ts';
 import { ceph } from './inventory/ceph.ts';
 import { node, type uplink } from './inventory/node.ts';
 import {

@@ -1,8 +1,8 @@
 /** Reads `zpool status` and `zpool list` for the pool tool, which gives advice only on a pool that was read whole and is healthy. */
-import { MAX_DISKS, type OwnPool } from '../course/models/expand-pool/own-pool.ts';
-import { isPlainName, type RealNames } from '../course/models/expand-pool/real-names.ts';
-import { isData, isEssential } from '../course/models/pool-setup/purpose.ts';
-import { sizeRefusal } from '../simulator/zfs/vdev/parse-vdev-spec.ts';
+import { MAX_DISKS, type OwnPool } from '#course/models/expand-pool/own-pool.ts';
+import { isPlainName, type RealNames } from '#course/models/expand-pool/real-names.ts';
+import { isData, isEssential } from '#course/models/pool-setup/purpose.ts';
+import { sizeRefusal } from '#simulator/zfs/vdev/parse-vdev-spec.ts';
 import { LIMITS } from './limits.ts';
 import { linesOf, splitRows } from './parse/lines.ts';
 import { parsePaste } from './parse/parse.ts';

@@ -1,4 +1,4 @@
-import type { Layout } from '../simulator/zfs/vdev/layout.ts';
+import type { Layout } from '#simulator/zfs/vdev/layout.ts';
 import type { PastedVdev } from './parse/paste.ts';
 
 /** The simulator's layout for a pasted vdev. A dRAID whose name has no details gets the defaults of ZFS. */

@@ -2,11 +2,11 @@
  * The exam's client log: a read-only file that records when each guest was reachable from outside the cluster. Its
  * content is generated from the simulation state.
  */
-import { answeredSpans } from '../simulator/guests/client-reach.ts';
-import { localFileSystem } from '../simulator/os/files/filesystem.ts';
-import { placeFile } from '../simulator/os/files/local-space.ts';
-import type { FileSystem } from '../simulator/os/types.ts';
-import { epochSecondsOf } from '../simulator/os/wall-clock.ts';
+import { answeredSpans } from '#simulator/guests/client-reach.ts';
+import { localFileSystem } from '#simulator/os/files/filesystem.ts';
+import { placeFile } from '#simulator/os/files/local-space.ts';
+import type { FileSystem } from '#simulator/os/types.ts';
+import { epochSecondsOf } from '#simulator/os/wall-clock.ts';
 import { CLIENT_LOG } from './client-log-location.ts';
 import { deviceFileSystem } from './devices.ts';
 import type { ShellContext, ShellWorld } from './types.ts';

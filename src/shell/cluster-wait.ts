@@ -1,6 +1,6 @@
 /** Makes commands wait before they write to /etc/pve, because such a write hangs while corosync's token is lost. */
-import { isBelowMountPoint } from '../simulator/pmxcfs/paths.ts';
-import { beginWrite, isWriteHanging } from '../simulator/pmxcfs/token.ts';
+import { isBelowMountPoint } from '#simulator/pmxcfs/paths.ts';
+import { beginWrite, isWriteHanging } from '#simulator/pmxcfs/token.ts';
 import { type PathContext, realPath } from './files.ts';
 import type { Resume, ShellContext, Wait } from './types.ts';
 

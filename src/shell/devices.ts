@@ -1,10 +1,10 @@
 /** `/dev` and `/proc`: files whose content is generated when they are read. */
 
-import { throwNotLoaded } from '../simulator/kernel/missing-code.ts';
-import { byteLength, randomContent, zeroContent } from '../simulator/os/files/content.ts';
-import { kernelReleaseOf } from '../simulator/os/release.ts';
-import type { DeviceNumber, FileResult, FileStat, FileSystem } from '../simulator/os/types.ts';
-import { zfsOf } from '../simulator/zfs/pool-state.ts';
+import { throwNotLoaded } from '#simulator/kernel/missing-code.ts';
+import { byteLength, randomContent, zeroContent } from '#simulator/os/files/content.ts';
+import { kernelReleaseOf } from '#simulator/os/release.ts';
+import type { DeviceNumber, FileResult, FileStat, FileSystem } from '#simulator/os/types.ts';
+import { zfsOf } from '#simulator/zfs/pool-state.ts';
 import { blockNodes, flattenBlockNodes } from './block-devices/nodes.ts';
 import { deviceSource } from './block-devices/read.ts';
 import { deviceTarget } from './block-devices/write.ts';

@@ -2,14 +2,14 @@
  * Resource limits for file operations, which keep a command from freezing the page. Each check throws `LimitExceeded`
  * on failure.
  */
-import { isBulk, piecesOf } from '../simulator/os/files/content.ts';
-import { fileCount } from '../simulator/os/files/directory-index.ts';
-import { localFileSystem } from '../simulator/os/files/filesystem.ts';
-import type { FileSystem } from '../simulator/os/types.ts';
-import { runningPmxcfs } from '../simulator/pmxcfs/cluster-status.ts';
-import { clusterFileSystem } from '../simulator/pmxcfs/filesystem.ts';
-import { locateFile } from '../simulator/zfs/dataset/file-location.ts';
-import { zfsFileSystem } from '../simulator/zfs/dataset/file-system.ts';
+import { isBulk, piecesOf } from '#simulator/os/files/content.ts';
+import { fileCount } from '#simulator/os/files/directory-index.ts';
+import { localFileSystem } from '#simulator/os/files/filesystem.ts';
+import type { FileSystem } from '#simulator/os/types.ts';
+import { runningPmxcfs } from '#simulator/pmxcfs/cluster-status.ts';
+import { clusterFileSystem } from '#simulator/pmxcfs/filesystem.ts';
+import { locateFile } from '#simulator/zfs/dataset/file-location.ts';
+import { zfsFileSystem } from '#simulator/zfs/dataset/file-system.ts';
 import { COST, chargeWork, checkTextLength, countStoredText, LimitExceeded } from './limits.ts';
 import type { ShellContext } from './types.ts';
 

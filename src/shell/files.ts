@@ -3,16 +3,16 @@
  * mounted there.
  */
 
-import { mappedContent, mappedFileSystem } from '../simulator/ceph/on-demand.ts';
-import { vmFileSystem } from '../simulator/guests/vm-files.ts';
-import { imageFileSystem } from '../simulator/os/disks/image-file-system.ts';
-import { localFileSystem } from '../simulator/os/files/filesystem.ts';
-import { join, normalise } from '../simulator/os/files/paths.ts';
-import type { FileResult, FileStat, FileSystem } from '../simulator/os/types.ts';
-import { runningPmxcfs } from '../simulator/pmxcfs/cluster-status.ts';
-import { clusterFileSystem } from '../simulator/pmxcfs/filesystem.ts';
-import { zfsFileSystem } from '../simulator/zfs/dataset/file-system.ts';
-import { mountAt } from '../simulator/zfs/dataset/mounts.ts';
+import { mappedContent, mappedFileSystem } from '#simulator/ceph/on-demand.ts';
+import { vmFileSystem } from '#simulator/guests/vm-files.ts';
+import { imageFileSystem } from '#simulator/os/disks/image-file-system.ts';
+import { localFileSystem } from '#simulator/os/files/filesystem.ts';
+import { join, normalise } from '#simulator/os/files/paths.ts';
+import type { FileResult, FileStat, FileSystem } from '#simulator/os/types.ts';
+import { runningPmxcfs } from '#simulator/pmxcfs/cluster-status.ts';
+import { clusterFileSystem } from '#simulator/pmxcfs/filesystem.ts';
+import { zfsFileSystem } from '#simulator/zfs/dataset/file-system.ts';
+import { mountAt } from '#simulator/zfs/dataset/mounts.ts';
 import { clientLogFileSystem, isClientLog } from './client-log.ts';
 import { deviceFileSystem } from './devices.ts';
 import { chargeFileAccess, checkChangeLimits, checkWriteLimits } from './file-limits.ts';

@@ -1,6 +1,6 @@
 /** Predicts when unreachable guests recover without intervention, by running a copy of the cluster ahead. */
-import { createEngine } from '../simulator/kernel/engine.ts';
-import { cloneWorld } from '../simulator/kernel/simulation.ts';
+import { createEngine } from '#simulator/kernel/engine.ts';
+import { cloneWorld } from '#simulator/kernel/simulation.ts';
 import { shellSubsystems } from './on-demand.ts';
 import type { ShellWorld } from './types.ts';
 

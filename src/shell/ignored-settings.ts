@@ -1,6 +1,6 @@
 /** Tells the user about settings of a service that have no effect in the simulator. */
 
-import { isEventOfType } from '../simulator/story/event-steps.ts';
+import { isEventOfType } from '#simulator/story/event-steps.ts';
 import type { Process } from './types.ts';
 
 export function printIgnored(process: Process, settings: readonly string[]): void {

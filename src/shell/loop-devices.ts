@@ -1,12 +1,12 @@
 /** Device names and usage of disk images that are mounted by a running container or by the user. */
-import { mappedContent } from '../simulator/ceph/on-demand.ts';
-import type { World } from '../simulator/cluster.ts';
-import { guestConfig } from '../simulator/guests/config.ts';
-import { attachedDisks } from '../simulator/guests/disks.ts';
-import { ext4Space } from '../simulator/os/disks/disk-file-systems.ts';
-import { treeOfImage } from '../simulator/os/disks/image-files.ts';
-import { byteLength } from '../simulator/os/files/content.ts';
-import { findVolume } from '../simulator/storage/volumes.ts';
+import { mappedContent } from '#simulator/ceph/on-demand.ts';
+import type { World } from '#simulator/cluster.ts';
+import { guestConfig } from '#simulator/guests/config.ts';
+import { attachedDisks } from '#simulator/guests/disks.ts';
+import { ext4Space } from '#simulator/os/disks/disk-file-systems.ts';
+import { treeOfImage } from '#simulator/os/disks/image-files.ts';
+import { byteLength } from '#simulator/os/files/content.ts';
+import { findVolume } from '#simulator/storage/volumes.ts';
 
 interface MountedImage {
   /** `/dev/loop0`, or `/dev/rbd0` on Ceph, numbered in the order of opening. */

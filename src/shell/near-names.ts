@@ -1,5 +1,5 @@
 /** Finds the names that a mistyped one was probably meant to be. */
-import type { Lang } from '../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 
 const SUGGESTIONS_MAX = 3;
 /** The length from which a name may have one slip, and two. Shorter names are too close to too many others. */

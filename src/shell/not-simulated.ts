@@ -1,5 +1,5 @@
 /** Distinguishes features that are not simulated from input that a real host would reject too. */
-import type { Lang } from '../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 
 /** Throw this anywhere in a program or builtin: the shell prints `PROGRAM WHAT: not simulated yet`. */
 export class NotSimulated extends Error {}

@@ -3,23 +3,23 @@
  * throws `NotLoaded`.
  */
 
-import { bootWorld, type ClusterSpec, createWorld } from '../simulator/boot.ts';
-import { memoize } from '../simulator/kernel/memoize.ts';
+import { bootWorld, type ClusterSpec, createWorld } from '#simulator/boot.ts';
+import { memoize } from '#simulator/kernel/memoize.ts';
 import {
   cloneWorld,
   type RunOptions,
   Simulation,
   type SimulationDefinition,
-} from '../simulator/kernel/simulation.ts';
-import type { SubsystemFactory } from '../simulator/kernel/types.ts';
-import { customClusterSpec } from '../simulator/scenarios/custom-cluster.ts';
-import { parseCustomClusterName } from '../simulator/scenarios/custom-cluster-name.ts';
-import { presets } from '../simulator/scenarios/presets.ts';
-import { DEFAULT_RELEASE } from '../simulator/scenarios/release-name.ts';
-import { atRelease, splitRelease } from '../simulator/scenarios/releases.ts';
-import { zfsSandboxSpec } from '../simulator/scenarios/zfs-sandbox.ts';
-import { readZfsSandbox, splitSandboxName } from '../simulator/scenarios/zfs-sandbox-name.ts';
-import { clusterSubsystems } from '../simulator/subsystems.ts';
+} from '#simulator/kernel/simulation.ts';
+import type { SubsystemFactory } from '#simulator/kernel/types.ts';
+import { customClusterSpec } from '#simulator/scenarios/custom-cluster.ts';
+import { parseCustomClusterName } from '#simulator/scenarios/custom-cluster-name.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
+import { DEFAULT_RELEASE } from '#simulator/scenarios/release-name.ts';
+import { atRelease, splitRelease } from '#simulator/scenarios/releases.ts';
+import { zfsSandboxSpec } from '#simulator/scenarios/zfs-sandbox.ts';
+import { readZfsSandbox, splitSandboxName } from '#simulator/scenarios/zfs-sandbox-name.ts';
+import { clusterSubsystems } from '#simulator/subsystems.ts';
 import { registry } from './programs/registry.ts';
 import { emptyShellState, shellSubsystem } from './session/subsystem.ts';
 import type { ShellWorld } from './types.ts';

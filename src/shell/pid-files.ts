@@ -1,6 +1,6 @@
 /** `/run/qemu-server`: one pid file for each running VM, rendered from state. */
-import { residentVms } from '../simulator/guests/host-memory.ts';
-import type { FileResult, FileStat, FileSystem } from '../simulator/os/types.ts';
+import { residentVms } from '#simulator/guests/host-memory.ts';
+import type { FileResult, FileStat, FileSystem } from '#simulator/os/types.ts';
 import { deviceFileSystem } from './devices.ts';
 import type { ShellContext } from './types.ts';
 

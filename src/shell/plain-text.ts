@@ -1,6 +1,6 @@
 /** Expands compactly described bulk content to characters, for programs that need the actual text. */
-import { byteLength, isBulk } from '../simulator/os/files/content.ts';
-import { expandContent } from '../simulator/os/files/content-text.ts';
+import { byteLength, isBulk } from '#simulator/os/files/content.ts';
+import { expandContent } from '#simulator/os/files/content-text.ts';
 import { COST, chargeWork, checkTextLength, LimitExceeded } from './limits.ts';
 
 export function charactersOf(content: string): string {

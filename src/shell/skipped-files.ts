@@ -1,6 +1,6 @@
 /** Finds the files that a command would reach on a real host without naming them, but that are not simulated. */
-import type { Lang } from '../i18n/language.ts';
-import { normalise } from '../simulator/os/files/paths.ts';
+import type { Lang } from '#i18n/language.ts';
+import { normalise } from '#simulator/os/files/paths.ts';
 import { type PathContext, realPath, statFile } from './files.ts';
 import { matchesGlob } from './language/patterns.ts';
 import { listedFiles } from './unsimulated-files.ts';

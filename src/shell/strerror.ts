@@ -1,4 +1,4 @@
-import type { Errno } from '../simulator/os/types.ts';
+import type { Errno } from '#simulator/os/types.ts';
 
 /** The C library's message for each error code. */
 const MESSAGES: Readonly<Record<Errno, string>> = {

@@ -1,11 +1,11 @@
 /** `/sys`: files that expose and change kernel state. */
 
-import { disksOf, plugDisk, pullDisk } from '../simulator/hardware/disks.ts';
-import { cardModel } from '../simulator/hardware/network-card.ts';
-import type { Disk } from '../simulator/hardware/types.ts';
-import { SECTOR } from '../simulator/os/disks/block-devices.ts';
-import type { FileResult, FileStat, FileSystem } from '../simulator/os/types.ts';
-import { parameterNames, parameterValue, setParameter } from '../simulator/zfs/parameters.ts';
+import { disksOf, plugDisk, pullDisk } from '#simulator/hardware/disks.ts';
+import { cardModel } from '#simulator/hardware/network-card.ts';
+import type { Disk } from '#simulator/hardware/types.ts';
+import { SECTOR } from '#simulator/os/disks/block-devices.ts';
+import type { FileResult, FileStat, FileSystem } from '#simulator/os/types.ts';
+import { parameterNames, parameterValue, setParameter } from '#simulator/zfs/parameters.ts';
 import { deviceFileSystem } from './devices.ts';
 import { carrierChanges, type InterfaceView, interfacesOf } from './programs/network/interfaces.ts';
 import type { ShellContext } from './types.ts';

@@ -1,5 +1,5 @@
 /** Extracts the command line from shell events, so that explanations can quote the command that caused something. */
-import type { SimEvent } from '../simulator/kernel/types.ts';
+import type { SimEvent } from '#simulator/kernel/types.ts';
 
 /** The command line of a `shell.command` event; undefined for other events. */
 export function typedLine(event: SimEvent): string | undefined {

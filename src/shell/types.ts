@@ -1,8 +1,8 @@
 /** Core types of the shell: programs, the process API they use, and the state of terminal sessions. */
-import type { Lang } from '../i18n/language.ts';
-import type { World } from '../simulator/cluster.ts';
-import type { Context } from '../simulator/kernel/types.ts';
-import type { BindMount } from '../simulator/os/types.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { World } from '#simulator/cluster.ts';
+import type { Context } from '#simulator/kernel/types.ts';
+import type { BindMount } from '#simulator/os/types.ts';
 import type { Frame, FrameSlot } from './frames.ts';
 import type { Command } from './language/syntax.ts';
 import type { ProgramState, ProgramStateKind, ProgramStateOf } from './program-state.ts';

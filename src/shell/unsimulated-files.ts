@@ -1,11 +1,11 @@
 /** Files of a real host that are not simulated. Do not list simulated files here, because users can delete those. */
 
-import type { World } from '../simulator/cluster.ts';
-import { readText } from '../simulator/ha/live/files.ts';
-import { disksOf } from '../simulator/hardware/disks.ts';
-import { isPveAtLeast } from '../simulator/os/version-order.ts';
-import { readSections } from '../simulator/pmxcfs/section-config.ts';
-import { volumeAt } from '../simulator/zfs/dataset/volume-device.ts';
+import type { World } from '#simulator/cluster.ts';
+import { readText } from '#simulator/ha/live/files.ts';
+import { disksOf } from '#simulator/hardware/disks.ts';
+import { isPveAtLeast } from '#simulator/os/version-order.ts';
+import { readSections } from '#simulator/pmxcfs/section-config.ts';
+import { volumeAt } from '#simulator/zfs/dataset/volume-device.ts';
 import { expandNames, isListed } from './not-simulated.ts';
 
 const DEBIAN_FILES = `

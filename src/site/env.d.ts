@@ -10,7 +10,7 @@ declare namespace astroHTML.JSX {
 /** The slides of every lesson in the order of the course (see `build/slides.ts`). */
 declare module 'virtual:quorate-slides' {
   export const slides: readonly {
-    readonly lang: import('../i18n/language.ts').Lang;
+    readonly lang: import('#i18n/language.ts').Lang;
     /** Whether the main talk shows any of the lesson's slides. */
     readonly isOfTalk: boolean;
     readonly Content: import('astro').MDXInstance<Record<string, unknown>>['Content'];

@@ -1,7 +1,7 @@
 /** Adds the head tags that depend on the page or on the course. */
 import { defineRouteMiddleware } from '@astrojs/starlight/route-data';
 import formulaStyles from 'katex/dist/katex.min.css?url';
-import { SUCCESSORS_META } from '../course/progress/merged-lessons.ts';
+import { SUCCESSORS_META } from '#course/progress/merged-lessons.ts';
 import { inlineScript } from './build/bundle-script.ts';
 import { lessonOf } from './course/lesson-schema.ts';
 import { recordSuccessors } from './course/merged-lessons.ts';

@@ -116,11 +116,11 @@ export { Table, type TableProps } from './ui/readouts/Table.tsx';
 
 // Texts, and numbers and durations in the reader's notation.
 
-export { formatHours } from '../availability/notation/duration.ts';
-export { formatNumber } from '../availability/notation/format-number.ts';
-export { clockText, durationText, secondsText, spanText } from '../i18n/duration.ts';
-export { type Lang, LOCALES, narrowNoBreakSpace, toLang } from '../i18n/language.ts';
-export { type Texts, tableFor, textsFor } from '../i18n/texts.ts';
+export { formatHours } from '#availability/notation/duration.ts';
+export { formatNumber } from '#availability/notation/format-number.ts';
+export { clockText, durationText, secondsText, spanText } from '#i18n/duration.ts';
+export { type Lang, LOCALES, narrowNoBreakSpace, toLang } from '#i18n/language.ts';
+export { type Texts, tableFor, textsFor } from '#i18n/texts.ts';
 export { binaryText, decimalText } from './ui/text/byte-text.ts';
 export { InlineMarkdown } from './ui/text/InlineMarkdown.tsx';
 export { withUnit } from './ui/text/units.ts';
@@ -132,6 +132,6 @@ export {
   parallelUnavailability,
   redundantUnavailability,
   seriesUnavailability,
-} from '../availability/combine.ts';
-export { downtimeIn, periodHours } from '../availability/downtime.ts';
+} from '#availability/combine.ts';
+export { downtimeIn, periodHours } from '#availability/downtime.ts';
 export { announced } from './ui/announce/announced.ts';

@@ -2,13 +2,13 @@
  * The Web Worker entry point for all background jobs. They share one entry, because each entry would be bundled with
  * its own copy of the simulator.
  */
-import type { GradeRequest } from '../course/assignment/grade/material.ts';
-import { type ValidationRequest, validateFiles } from '../course/make-exercise/validate-file.ts';
-import type { Game } from '../course/models/shop-game/game.ts';
-import { playGame } from '../course/models/shop-game/play.ts';
-import type { Cluster } from '../my-cluster/assumptions.ts';
-import { judgeLab, type LabRequest } from '../my-cluster/lab-check/judge.ts';
-import { simulateFailures } from '../my-cluster/report/simulate.ts';
+import type { GradeRequest } from '#course/assignment/grade/material.ts';
+import { type ValidationRequest, validateFiles } from '#course/make-exercise/validate-file.ts';
+import type { Game } from '#course/models/shop-game/game.ts';
+import { playGame } from '#course/models/shop-game/play.ts';
+import type { Cluster } from '#my-cluster/assumptions.ts';
+import { judgeLab, type LabRequest } from '#my-cluster/lab-check/judge.ts';
+import { simulateFailures } from '#my-cluster/report/simulate.ts';
 import { gradeHandIns } from './activities/results/grade-job.ts';
 import { runYearsJob } from './explorables/availability/thousand-years/job.ts';
 import type { YearsRequest } from './explorables/availability/thousand-years/settings.ts';

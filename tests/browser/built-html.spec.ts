@@ -1,9 +1,9 @@
 /** What the built files show by themselves. These tests use no page, so they start no browser. */
 import { globSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import { COURSE, LESSON_PAGES, requiredWithLesson } from '../../src/site/course/course-map.ts';
-import { labSlug } from '../../src/site/exercises/catalog.ts';
-import { forwardings } from '../../src/site/forwarding/forwardings.ts';
+import { COURSE, LESSON_PAGES, requiredWithLesson } from '#site/course/course-map.ts';
+import { labSlug } from '#site/exercises/catalog.ts';
+import { forwardings } from '#site/forwarding/forwardings.ts';
 import { ANCHORS, LINKS, linkKind, ROUTES } from '../released/samples.ts';
 import { LANGUAGES } from './support/accessibility.ts';
 import { builtPages, documentAt, isBuilt, surveyOf, textAt } from './support/built-site.ts';

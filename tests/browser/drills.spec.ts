@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import { caseNumberOf, parseCase } from '../../src/course/drill/case-number.ts';
-import { namesOf } from '../../src/course/exercise/ticket-names.ts';
-import { ticketSummaries } from '../../src/site/exercises/tickets.ts';
+import { caseNumberOf, parseCase } from '#course/drill/case-number.ts';
+import { namesOf } from '#course/exercise/ticket-names.ts';
+import { ticketSummaries } from '#site/exercises/tickets.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';

@@ -1,7 +1,7 @@
 /** One test for each lesson with live figures. What their frames say is tested in `tests/unit/widgets/figures/`. */
 import { expect, type Page } from '@playwright/test';
-import { readWidgets } from '../../src/site/build/declarations.ts';
-import { lessonSlugs, readPage } from '../../tools/content/lesson-page.ts';
+import { readWidgets } from '#site/build/declarations.ts';
+import { lessonSlugs, readPage } from '#tools/content/lesson-page.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';

@@ -1,7 +1,7 @@
 /** The layout of "Build a cluster", and of one lab of each kind. `first-step.test.ts` limits the texts of all labs. */
 import { expect, type Page } from '@playwright/test';
-import { BUILD_A_CLUSTER_ID, labSlug } from '../../src/site/exercises/catalog.ts';
-import { loadExercise } from '../../src/site/exercises/index.ts';
+import { BUILD_A_CLUSTER_ID, labSlug } from '#site/exercises/catalog.ts';
+import { loadExercise } from '#site/exercises/index.ts';
 import { linesOf, openingTexts } from '../unit/widgets/activities/lab/task-pane-lines.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 import { textAt } from './support/built-site.ts';

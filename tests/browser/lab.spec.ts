@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { loadExercise } from '../../src/site/exercises/index.ts';
+import { loadExercise } from '#site/exercises/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { LabDriver } from './support/lab-driver.ts';
 import { expectWorkbenchInView } from './support/lab-layout.ts';

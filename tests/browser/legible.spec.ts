@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { readExercise } from '../../src/site/exercises/files.ts';
+import { readExercise } from '#site/exercises/files.ts';
 import { expectStep, finishStep, resumeDemoClock, stopDemoClock } from './support/demo.ts';
 import { test } from './support/test.ts';
 import { sheet, tooSmall } from './support/text-sizes.ts';

@@ -1,7 +1,7 @@
 /** Tests the pages' JavaScript budgets and the recovery from failed downloads. */
 import { expect, type Page, type Response } from '@playwright/test';
-import { weightOf } from '../../tools/bench/page-weights.ts';
-import { weighWebInterface } from '../../tools/bench/web-interface-speed.ts';
+import { weightOf } from '#tools/bench/page-weights.ts';
+import { weighWebInterface } from '#tools/bench/web-interface-speed.ts';
 import { expectNoViolations } from './support/accessibility.ts';
 import { enterInDemo, seekToStep, shopPicture } from './support/demo.ts';
 import { openFully, watchNetwork } from './support/quiet-network.ts';

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { EXAMPLE } from '../../src/widgets/activities/my-cluster/example.ts';
+import { EXAMPLE } from '#widgets/activities/my-cluster/example.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';

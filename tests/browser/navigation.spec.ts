@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import { SECTIONS } from '../../src/site/navigation/sections.ts';
+import { SECTIONS } from '#site/navigation/sections.ts';
 import { expectNoViolations } from './support/accessibility.ts';
 import { test } from './support/test.ts';
 

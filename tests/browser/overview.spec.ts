@@ -1,8 +1,8 @@
 /** Tests the course overview, the course's sidebar, and what a returning learner sees. */
 import { expect, type Page } from '@playwright/test';
-import { formatProgress } from '../../src/course/progress/format.ts';
-import { EMPTY_PROGRESS, type SavedProgress, withEntry } from '../../src/course/progress/saved-progress.ts';
-import { LESSONS, SHORT_COURSE_LESSONS } from '../../src/site/course/course-map.ts';
+import { formatProgress } from '#course/progress/format.ts';
+import { EMPTY_PROGRESS, type SavedProgress, withEntry } from '#course/progress/saved-progress.ts';
+import { LESSONS, SHORT_COURSE_LESSONS } from '#site/course/course-map.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { test } from './support/test.ts';
 

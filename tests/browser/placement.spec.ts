@@ -1,11 +1,11 @@
 import { expect, type Page } from '@playwright/test';
-import { parseProgress } from '../../src/course/progress/format.ts';
-import { readEntry } from '../../src/course/progress/saved-progress.ts';
-import { byKey } from '../../src/course/quiz/local-bank.ts';
-import { shownOrder } from '../../src/course/quiz/shuffle.ts';
-import { COURSE, LESSONS, PLACEMENT_QUESTIONS } from '../../src/site/course/course-map.ts';
-import { localBank } from '../../src/site/quizzes/bank.ts';
-import { placementModules } from '../../src/site/quizzes/placement.ts';
+import { parseProgress } from '#course/progress/format.ts';
+import { readEntry } from '#course/progress/saved-progress.ts';
+import { byKey } from '#course/quiz/local-bank.ts';
+import { shownOrder } from '#course/quiz/shuffle.ts';
+import { COURSE, LESSONS, PLACEMENT_QUESTIONS } from '#site/course/course-map.ts';
+import { localBank } from '#site/quizzes/bank.ts';
+import { placementModules } from '#site/quizzes/placement.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';

@@ -1,6 +1,6 @@
 /** The course on an intranet address without TLS, where browsers withhold the secure-context APIs. */
 import { expect, test } from '@playwright/test';
-import { INTRANET_HOST } from '../../tools/browser/chromium.ts';
+import { INTRANET_HOST } from '#tools/browser/chromium.ts';
 import { chooseWidgetAction, waitForWidget } from './support/widgets.ts';
 
 function insecure(path: string, baseURL: string | undefined): string {

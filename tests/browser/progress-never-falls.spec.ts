@@ -1,14 +1,9 @@
 /** Doing more never shows less: reads every count, percentage and tick from the real pages while a random learner works. */
 import { expect, type Page } from '@playwright/test';
 import * as fc from 'fast-check';
-import { formatProgress } from '../../src/course/progress/format.ts';
-import {
-  EMPTY_PROGRESS,
-  readEntry,
-  type SavedProgress,
-  withEntry,
-} from '../../src/course/progress/saved-progress.ts';
-import { LESSONS } from '../../src/site/course/course-map.ts';
+import { formatProgress } from '#course/progress/format.ts';
+import { EMPTY_PROGRESS, readEntry, type SavedProgress, withEntry } from '#course/progress/saved-progress.ts';
+import { LESSONS } from '#site/course/course-map.ts';
 import { TEST_SEED } from '../seed.ts';
 import { openFully } from './support/quiet-network.ts';
 import { test } from './support/test.ts';

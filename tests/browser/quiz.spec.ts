@@ -1,11 +1,11 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import { formatProgress } from '../../src/course/progress/format.ts';
-import { EMPTY_PROGRESS, withEntry } from '../../src/course/progress/saved-progress.ts';
-import { drawQuiz, MODULE_QUIZ_SIZE as SIZE } from '../../src/course/quiz/draw.ts';
-import { byKey } from '../../src/course/quiz/local-bank.ts';
-import { startRound } from '../../src/course/quiz/round.ts';
-import { SHORT_COURSE_LESSONS } from '../../src/site/course/course-map.ts';
-import { localBank } from '../../src/site/quizzes/bank.ts';
+import { formatProgress } from '#course/progress/format.ts';
+import { EMPTY_PROGRESS, withEntry } from '#course/progress/saved-progress.ts';
+import { drawQuiz, MODULE_QUIZ_SIZE as SIZE } from '#course/quiz/draw.ts';
+import { byKey } from '#course/quiz/local-bank.ts';
+import { startRound } from '#course/quiz/round.ts';
+import { SHORT_COURSE_LESSONS } from '#site/course/course-map.ts';
+import { localBank } from '#site/quizzes/bank.ts';
 import { samplesOf } from '../released/samples.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { test } from './support/test.ts';

@@ -1,9 +1,9 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import { fingerprintOf } from '../../src/course/base/fingerprint.ts';
-import { outcomeOf } from '../../src/course/run/outcome.ts';
-import { checkEntries } from '../../src/course/run/replay.ts';
-import { decodeRun, encodeRun } from '../../src/course/run/saved-run.ts';
-import { startSimulation } from '../../src/shell/simulation.ts';
+import { fingerprintOf } from '#course/base/fingerprint.ts';
+import { outcomeOf } from '#course/run/outcome.ts';
+import { checkEntries } from '#course/run/replay.ts';
+import { decodeRun, encodeRun } from '#course/run/saved-run.ts';
+import { startSimulation } from '#shell/simulation.ts';
 import { explorationRun } from '../unit/course/run/long-runs.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { recordAnnouncements } from './support/announcements.ts';

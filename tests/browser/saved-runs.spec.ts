@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
-import { encodeRun } from '../../src/course/run/saved-run.ts';
-import { DUAL_NODE } from '../../src/course/start/presets.ts';
-import type { Start } from '../../src/course/start/start.ts';
+import { encodeRun } from '#course/run/saved-run.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
+import type { Start } from '#course/start/start.ts';
 import { SEVEN_NODES } from '../unit/course/start/custom-cluster.ts';
 import { expectNoViolations } from './support/accessibility.ts';
 import { test } from './support/test.ts';

@@ -1,8 +1,8 @@
 /** The SCORM manifest of every kind of package, read by the browser's XML parser. The release tests check the real zips. */
 import { expect } from '@playwright/test';
-import { LANGUAGES } from '../../src/i18n/language.ts';
-import { COURSE } from '../../src/site/course/course-map.ts';
-import { scormOptions, scormPackage } from '../../tools/package/scorm.ts';
+import { LANGUAGES } from '#i18n/language.ts';
+import { COURSE } from '#site/course/course-map.ts';
+import { scormOptions, scormPackage } from '#tools/package/scorm.ts';
 import { manifestProblems } from '../release/support/scorm-manifest.ts';
 import { test } from './support/test.ts';
 

@@ -1,9 +1,9 @@
 /** Runs the search on the built index. These tests use no page, so they start no browser. */
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import { cached } from '../../src/site/build/graph.ts';
-import { loadTickets } from '../../src/site/exercises/tickets.ts';
-import { createSearch, type Hit } from '../../src/site/search/engine.ts';
+import { cached } from '#site/build/graph.ts';
+import { loadTickets } from '#site/exercises/tickets.ts';
+import { createSearch, type Hit } from '#site/search/engine.ts';
 import { LANGUAGES } from './support/accessibility.ts';
 import { documentAt, textAt } from './support/built-site.ts';
 import { test } from './support/test.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
-import { loadExercise } from '../../src/site/exercises/index.ts';
+import { loadExercise } from '#site/exercises/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { nearlyPassedExam } from './support/exam.ts';
 import { LabDriver } from './support/lab-driver.ts';

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
-import { encodeRun } from '../../src/course/run/saved-run.ts';
-import { startSimulation } from '../../src/shell/simulation.ts';
+import { encodeRun } from '#course/run/saved-run.ts';
+import { startSimulation } from '#shell/simulation.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';

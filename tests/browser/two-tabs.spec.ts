@@ -1,7 +1,7 @@
 /** The same work in two tabs, on plain http. */
 import { expect, type Page, test } from '@playwright/test';
-import { packFile } from '../../src/course/files/packed.ts';
-import { INTRANET_HOST, SHARED_PROCESS_FLAGS } from '../../tools/browser/chromium.ts';
+import { packFile } from '#course/files/packed.ts';
+import { INTRANET_HOST, SHARED_PROCESS_FLAGS } from '#tools/browser/chromium.ts';
 import { SHARED_PAPER_LAB } from '../unit/course/exercise/shared-files.ts';
 
 const PATIENT = { timeout: 60_000 };

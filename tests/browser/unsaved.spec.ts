@@ -1,6 +1,6 @@
 /** Tests work that the browser cannot store: the notice, the export, and the prompt before leaving. */
 import { expect, type Page } from '@playwright/test';
-import { exerciseDraftFile } from '../../src/widgets/activities/make-exercise/draft.ts';
+import { exerciseDraftFile } from '#widgets/activities/make-exercise/draft.ts';
 import { nearlyPassedExam } from './support/exam.ts';
 import { DRILL, openMakeExercise, typeCommand } from './support/make-exercise.ts';
 import { collectPageErrors } from './support/page-errors.ts';

@@ -5,8 +5,8 @@
 import { expect, type Page } from '@playwright/test';
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
-import { decodeRun } from '../../src/course/run/saved-run.ts';
-import { parseFragment, readPart } from '../../src/widgets/ui/frame/fragment.ts';
+import { decodeRun } from '#course/run/saved-run.ts';
+import { parseFragment, readPart } from '#widgets/ui/frame/fragment.ts';
 import { testSeed } from '../seed.ts';
 import { examBeforeBuild } from './support/exam.ts';
 import { collectPageErrors } from './support/page-errors.ts';

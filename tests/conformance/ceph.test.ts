@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { parseCephEntries } from '../../tools/conformance/ceph/recording.ts';
-import { replayCeph } from '../../tools/conformance/ceph/replay.ts';
+import { parseCephEntries } from '#tools/conformance/ceph/recording.ts';
+import { replayCeph } from '#tools/conformance/ceph/replay.ts';
 
 const text = readFileSync('tests/recordings/ceph/02-one-host-down.txt', 'utf8');
 

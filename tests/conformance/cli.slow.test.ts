@@ -1,14 +1,14 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { RELEASES } from '../../src/simulator/scenarios/releases.ts';
-import { compareReleases } from '../../tools/conformance/cli/compare.ts';
+import { RELEASES } from '#simulator/scenarios/releases.ts';
+import { compareReleases } from '#tools/conformance/cli/compare.ts';
 import {
   agreementText,
   type CliReport,
   cliReport,
   listedDifferences,
-} from '../../tools/conformance/cli/report.ts';
-import { PVE_CLI_SCHEMA, parseSchema, readSchema } from '../../tools/conformance/cli/schema.ts';
+} from '#tools/conformance/cli/report.ts';
+import { PVE_CLI_SCHEMA, parseSchema, readSchema } from '#tools/conformance/cli/schema.ts';
 
 describe.skipIf(!existsSync(PVE_CLI_SCHEMA))('the synopses in PVE_CLI_SCHEMA', () => {
   let reports: CliReport[] = [];

@@ -1,9 +1,9 @@
 /** Tests the comparison of membership times: the first after an event, and repeated ones. */
 import { describe, expect, it } from 'vitest';
-import { compareTimes } from '../../tools/conformance/compare-times.ts';
-import { type EventTimes, recordedTimes } from '../../tools/conformance/event-times.ts';
-import { compareQuorum, replayQuorum } from '../../tools/conformance/replay-quorum.ts';
-import type { EventKind } from '../../tools/conformance/timing.ts';
+import { compareTimes } from '#tools/conformance/compare-times.ts';
+import { type EventTimes, recordedTimes } from '#tools/conformance/event-times.ts';
+import { compareQuorum, replayQuorum } from '#tools/conformance/replay-quorum.ts';
+import type { EventKind } from '#tools/conformance/timing.ts';
 import { quorumRecordings } from './quorum-recordings.ts';
 
 /** Token 3.125 s, consensus 3.75 s. */

@@ -3,8 +3,8 @@
  * fail.
  */
 import { describe, expect, it } from 'vitest';
-import type { QuorumRecording, QuorumStep } from '../../tools/conformance/recording.ts';
-import { compareQuorum, type ReplayedStep, replayQuorum } from '../../tools/conformance/replay-quorum.ts';
+import type { QuorumRecording, QuorumStep } from '#tools/conformance/recording.ts';
+import { compareQuorum, type ReplayedStep, replayQuorum } from '#tools/conformance/replay-quorum.ts';
 import { quota } from '../unit/support/quota.ts';
 import { quorumRecordings } from './quorum-recordings.ts';
 

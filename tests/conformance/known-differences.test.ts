@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { renderReasons } from '../../tools/conformance/known-differences.ts';
+import { renderReasons } from '#tools/conformance/known-differences.ts';
 
 describe('scenarios that differ', () => {
   it('are grouped by reason, with a fallback text for those without one', () => {

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import de from '../../content/i18n/conformance.de.json' with { type: 'json' };
-import en from '../../content/i18n/conformance.en.json' with { type: 'json' };
-import { describeDifference } from '../../src/site/conformance/data.ts';
-import { DIFFERENCE_KINDS } from '../../src/site/conformance/schema.ts';
-import { pageData, readPageData } from '../../tools/conformance/page-data.ts';
-import { parseRatchet } from '../../tools/conformance/ratchet.ts';
+import de from '#content/i18n/conformance.de.json' with { type: 'json' };
+import en from '#content/i18n/conformance.en.json' with { type: 'json' };
+import { describeDifference } from '#site/conformance/data.ts';
+import { DIFFERENCE_KINDS } from '#site/conformance/schema.ts';
+import { pageData, readPageData } from '#tools/conformance/page-data.ts';
+import { parseRatchet } from '#tools/conformance/ratchet.ts';
 
 const published = readPageData();
 const family = (data, name) => data.families.find((one) => one.name === name);

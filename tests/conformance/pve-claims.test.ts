@@ -1,10 +1,10 @@
 import { globSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { GUIDES_FOLDER, loadGuide, pageFile } from '../../src/site/how-to/files.ts';
-import { claimsOf, falseClaims } from '../../tools/conformance/pve/claims.ts';
-import { unseenDeciders } from '../../tools/conformance/pve/deciding.ts';
-import { loadPveRecordings, parsePveRecording, VERIFY } from '../../tools/conformance/pve/read.ts';
+import { GUIDES_FOLDER, loadGuide, pageFile } from '#site/how-to/files.ts';
+import { claimsOf, falseClaims } from '#tools/conformance/pve/claims.ts';
+import { unseenDeciders } from '#tools/conformance/pve/deciding.ts';
+import { loadPveRecordings, parsePveRecording, VERIFY } from '#tools/conformance/pve/read.ts';
 import unseen from './pve-unseen.json' with { type: 'json' };
 
 const recordings = loadPveRecordings();

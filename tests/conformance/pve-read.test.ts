@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { commandsOf, parsePveRecording } from '../../tools/conformance/pve/read.ts';
+import { commandsOf, parsePveRecording } from '#tools/conformance/pve/read.ts';
 
 const HEADER = 'case: A case\nmachines: containers\nstart: pair\nbegan: 2027-01-03T00:12:34Z\n\n';
 const entriesOf = (body: string) => parsePveRecording('a/b', HEADER + body).entries;

@@ -1,8 +1,8 @@
 /** Alters small recordings of Proxmox VE's tools, and expects the comparison to notice. */
 import { describe, expect, it } from 'vitest';
-import { compareCommand } from '../../tools/conformance/pve/compare.ts';
-import { type CommandEntry, parsePveRecording } from '../../tools/conformance/pve/read.ts';
-import { replayPve } from '../../tools/conformance/pve/replay.ts';
+import { compareCommand } from '#tools/conformance/pve/compare.ts';
+import { type CommandEntry, parsePveRecording } from '#tools/conformance/pve/read.ts';
+import { replayPve } from '#tools/conformance/pve/replay.ts';
 
 const HEADER = 'case: A test\nmachines: virtual machines\nstart: pair-qdevice\n\n';
 

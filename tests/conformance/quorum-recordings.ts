@@ -1,5 +1,5 @@
-import { loadRecordings } from '../../tools/conformance/load.ts';
-import type { QuorumRecording } from '../../tools/conformance/recording.ts';
+import { loadRecordings } from '#tools/conformance/load.ts';
+import type { QuorumRecording } from '#tools/conformance/recording.ts';
 
 /** Loads the repository's quorum recordings. */
 export function quorumRecordings(): QuorumRecording[] {

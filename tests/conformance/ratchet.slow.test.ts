@@ -1,15 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { type Results, replayAll } from '../../tools/conformance/families.ts';
-import { knownDifferences } from '../../tools/conformance/known-differences.ts';
-import { pageData, readPageData } from '../../tools/conformance/page-data.ts';
-import {
-  findRegressions,
-  formatRatchet,
-  parseRatchet,
-  raiseRatchet,
-} from '../../tools/conformance/ratchet.ts';
-import { familyReport, type ScenarioResult } from '../../tools/conformance/result.ts';
+import { type Results, replayAll } from '#tools/conformance/families.ts';
+import { knownDifferences } from '#tools/conformance/known-differences.ts';
+import { pageData, readPageData } from '#tools/conformance/page-data.ts';
+import { findRegressions, formatRatchet, parseRatchet, raiseRatchet } from '#tools/conformance/ratchet.ts';
+import { familyReport, type ScenarioResult } from '#tools/conformance/result.ts';
 
 function result(scenario: string, ...isEqual: readonly boolean[]): ScenarioResult {
   const steps = isEqual.map((equal, index) => ({

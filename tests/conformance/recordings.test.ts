@@ -2,11 +2,11 @@ import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { replayAll } from '../../tools/conformance/families.ts';
-import { loadRecordings } from '../../tools/conformance/load.ts';
-import { compareQuorum, replayQuorum } from '../../tools/conformance/replay-quorum.ts';
-import { isClean, renderReport } from '../../tools/conformance/report.ts';
-import { familyReport } from '../../tools/conformance/result.ts';
+import { replayAll } from '#tools/conformance/families.ts';
+import { loadRecordings } from '#tools/conformance/load.ts';
+import { compareQuorum, replayQuorum } from '#tools/conformance/replay-quorum.ts';
+import { isClean, renderReport } from '#tools/conformance/report.ts';
+import { familyReport } from '#tools/conformance/result.ts';
 import { quorumRecordings } from './quorum-recordings.ts';
 
 function folderOf(files: Readonly<Record<string, string>>): string {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { compareScenario, replayScenario } from '../../tools/conformance/zfs/replay.ts';
+import { compareScenario, replayScenario } from '#tools/conformance/zfs/replay.ts';
 import { zfsRecordings } from './zfs-recordings.ts';
 
 // zpool's in-use check missed the cache device in this recording and found it in two others. -f skips that check.

@@ -1,7 +1,7 @@
 /** Tests which differences between recorded and simulated ZFS output are tolerated. */
 import { describe, expect, it } from 'vitest';
-import { compareStep } from '../../tools/conformance/zfs/compare-step.ts';
-import { GuidPairs } from '../../tools/conformance/zfs/guid-pairs.ts';
+import { compareStep } from '#tools/conformance/zfs/compare-step.ts';
+import { GuidPairs } from '#tools/conformance/zfs/guid-pairs.ts';
 
 function isSame(
   cmd: string,

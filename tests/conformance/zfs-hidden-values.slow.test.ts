@@ -3,10 +3,10 @@
  * fail.
  */
 import { describe, expect, it } from 'vitest';
-import { isUncomparedZfsStep } from '../../tools/conformance/exclusions.ts';
-import type { ZfsStep } from '../../tools/conformance/recording.ts';
-import { compareStep } from '../../tools/conformance/zfs/compare-step.ts';
-import { GuidPairs } from '../../tools/conformance/zfs/guid-pairs.ts';
+import { isUncomparedZfsStep } from '#tools/conformance/exclusions.ts';
+import type { ZfsStep } from '#tools/conformance/recording.ts';
+import { compareStep } from '#tools/conformance/zfs/compare-step.ts';
+import { GuidPairs } from '#tools/conformance/zfs/guid-pairs.ts';
 import { zfsRecordings } from './zfs-recordings.ts';
 
 type Change = (line: string) => string | undefined;

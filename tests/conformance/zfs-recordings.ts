@@ -1,5 +1,5 @@
-import { loadRecordings } from '../../tools/conformance/load.ts';
-import type { ZfsRecording } from '../../tools/conformance/recording.ts';
+import { loadRecordings } from '#tools/conformance/load.ts';
+import type { ZfsRecording } from '#tools/conformance/recording.ts';
 
 /** Loads the repository's recorded ZFS scenarios. */
 export function zfsRecordings(): ZfsRecording[] {

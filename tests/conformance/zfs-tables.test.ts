@@ -1,8 +1,8 @@
 /** Checks the computed pool sizes against the two recorded ZFS tables, and that a wrong number in a row is detected. */
 import { describe, expect, it } from 'vitest';
-import { replayTable } from '../../tools/conformance/compare-zfs-tables.ts';
-import { EXCLUDED_COLUMNS } from '../../tools/conformance/exclusions.ts';
-import type { TableRecording } from '../../tools/conformance/recording.ts';
+import { replayTable } from '#tools/conformance/compare-zfs-tables.ts';
+import { EXCLUDED_COLUMNS } from '#tools/conformance/exclusions.ts';
+import type { TableRecording } from '#tools/conformance/recording.ts';
 import { zfsTables } from './zfs-tables.ts';
 
 const tables = zfsTables();

@@ -1,5 +1,5 @@
-import { loadRecordings } from '../../tools/conformance/load.ts';
-import type { TableRecording } from '../../tools/conformance/recording.ts';
+import { loadRecordings } from '#tools/conformance/load.ts';
+import type { TableRecording } from '#tools/conformance/recording.ts';
 
 /** Loads the repository's two recorded ZFS tables. */
 export function zfsTables(): TableRecording[] {

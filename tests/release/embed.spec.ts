@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { readSite } from '../../src/site/build/site-files.ts';
+import { readSite } from '#site/build/site-files.ts';
 import { collectPageErrors } from '../browser/support/page-errors.ts';
 import { chooseWidgetAction } from '../browser/support/widgets.ts';
 import { test } from './support/servers.ts';

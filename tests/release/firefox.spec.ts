@@ -1,7 +1,7 @@
 /** Playwright needs its own patched Firefox. Puppeteer drives the one that users have. */
 import { expect } from '@playwright/test';
 import puppeteer from 'puppeteer-core';
-import { findFirefox } from '../../tools/browser/programs.ts';
+import { findFirefox } from '#tools/browser/programs.ts';
 import { DECK, LAB, QUIZ } from './support/journeys.ts';
 import { test } from './support/servers.ts';
 

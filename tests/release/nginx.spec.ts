@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { readSite } from '../../src/site/build/site-files.ts';
+import { readSite } from '#site/build/site-files.ts';
 import { collectPageErrors } from '../browser/support/page-errors.ts';
 import { DECK, doLabStep, LAB, LESSON, search, turnSlide, useLessonTerminal } from './support/journeys.ts';
 import { linksOf } from './support/links.ts';

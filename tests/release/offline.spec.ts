@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
-import { readSite, type SiteFiles } from '../../src/site/build/site-files.ts';
-import { offlinePacks } from '../../src/site/offline/write-packs.ts';
+import { readSite, type SiteFiles } from '#site/build/site-files.ts';
+import { offlinePacks } from '#site/offline/write-packs.ts';
 import { expectNoViolations } from '../browser/support/accessibility.ts';
 import {
   answerPictureQuestion,

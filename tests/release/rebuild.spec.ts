@@ -4,9 +4,9 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } f
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect } from '@playwright/test';
-import { readSite, type SiteFiles, writeSite } from '../../src/site/build/site-files.ts';
-import { beginBuild } from '../../tools/build/build-stamp.ts';
-import { BUILD_CACHES, KEPT_CACHES } from '../../tools/test/build-caches.ts';
+import { readSite, type SiteFiles, writeSite } from '#site/build/site-files.ts';
+import { beginBuild } from '#tools/build/build-stamp.ts';
+import { BUILD_CACHES, KEPT_CACHES } from '#tools/test/build-caches.ts';
 import { collectPageErrors } from '../browser/support/page-errors.ts';
 import { doLabStep, LAB, search } from './support/journeys.ts';
 import { linksOf } from './support/links.ts';

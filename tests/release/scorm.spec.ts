@@ -1,8 +1,8 @@
 /** The SCORM packages in a runtime that saves as Moodle's does, on a server without directory indexes. */
 import { type BrowserContext, expect, type Frame } from '@playwright/test';
-import { formatProgress } from '../../src/course/progress/format.ts';
-import { EMPTY_PROGRESS, withEntry } from '../../src/course/progress/saved-progress.ts';
-import { LESSONS } from '../../src/site/course/course-map.ts';
+import { formatProgress } from '#course/progress/format.ts';
+import { EMPTY_PROGRESS, withEntry } from '#course/progress/saved-progress.ts';
+import { LESSONS } from '#site/course/course-map.ts';
 import { nearlyPassedExam } from '../browser/support/exam.ts';
 import { asksBeforeLeaving, blockStorage, exportFrom } from '../browser/support/storage.ts';
 import {

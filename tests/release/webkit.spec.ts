@@ -1,10 +1,10 @@
 /** WebKitGTK shares its engine with Safari. */
 import { expect } from '@playwright/test';
-import { outcomeOf } from '../../src/course/run/outcome.ts';
-import { encodeRun } from '../../src/course/run/saved-run.ts';
-import { DUAL_NODE } from '../../src/course/start/presets.ts';
-import { simulationOf } from '../../src/course/start/simulation.ts';
-import { DEFAULT_SEED } from '../../src/course/start/start.ts';
+import { outcomeOf } from '#course/run/outcome.ts';
+import { encodeRun } from '#course/run/saved-run.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { DEFAULT_SEED } from '#course/start/start.ts';
 import { type SlideLayout, slideLayout } from './support/slide-layout.ts';
 import { PAGE_DOWN, test, type WebKit } from './support/webkit.ts';
 

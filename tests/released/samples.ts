@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type Fields, parseFragment, readPart } from '../../src/widgets/ui/frame/fragment.ts';
+import { type Fields, parseFragment, readPart } from '#widgets/ui/frame/fragment.ts';
 
 type Texts = readonly string[];
 

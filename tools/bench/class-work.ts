@@ -1,27 +1,27 @@
 /**
  * Generates the grading benchmark's input: an assignment of five exercises, and a different hand-in for each learner.
  */
-import { type AssignedTask, assignmentId } from '../../src/course/assignment/assignment.ts';
-import { collectMaterial } from '../../src/course/assignment/grade/collect.ts';
-import type { TaskMaterial } from '../../src/course/assignment/grade/material.ts';
-import type { HandIn, TaskWork } from '../../src/course/assignment/hand-in.ts';
-import { journalOf } from '../../src/course/assignment/journal.ts';
-import { caseNumberOf } from '../../src/course/drill/case-number.ts';
-import { incidentOf } from '../../src/course/drill/incident.ts';
-import type { Exercise } from '../../src/course/exercise/exercise.ts';
-import { nodesOf } from '../../src/course/exercise/facts/since-start.ts';
-import { playSetup, playStep } from '../../src/course/exercise/play.ts';
-import { bindStandalone } from '../../src/course/make-exercise/standalone-exercise.ts';
-import { rightAnswer } from '../../src/course/quiz/right-answer.ts';
-import { answerSchema } from '../../src/course/quiz/saved-round.ts';
-import { runAtOnce } from '../../src/course/script/run.ts';
-import { parseSolution } from '../../src/course/script/script.ts';
-import { loadSimulation } from '../../src/course/start/simulation.ts';
-import { drawInt } from '../../src/simulator/kernel/random.ts';
-import { codeOf, compileSource } from '../../src/site/exercises/files.ts';
-import { CATALOG, loadExercise, loadSetup } from '../../src/site/exercises/index.ts';
-import { loadTickets } from '../../src/site/exercises/tickets.ts';
-import { checkSentences } from '../../src/widgets/ui/text/check-sentences.ts';
+import { type AssignedTask, assignmentId } from '#course/assignment/assignment.ts';
+import { collectMaterial } from '#course/assignment/grade/collect.ts';
+import type { TaskMaterial } from '#course/assignment/grade/material.ts';
+import type { HandIn, TaskWork } from '#course/assignment/hand-in.ts';
+import { journalOf } from '#course/assignment/journal.ts';
+import { caseNumberOf } from '#course/drill/case-number.ts';
+import { incidentOf } from '#course/drill/incident.ts';
+import type { Exercise } from '#course/exercise/exercise.ts';
+import { nodesOf } from '#course/exercise/facts/since-start.ts';
+import { playSetup, playStep } from '#course/exercise/play.ts';
+import { bindStandalone } from '#course/make-exercise/standalone-exercise.ts';
+import { rightAnswer } from '#course/quiz/right-answer.ts';
+import { answerSchema } from '#course/quiz/saved-round.ts';
+import { runAtOnce } from '#course/script/run.ts';
+import { parseSolution } from '#course/script/script.ts';
+import { loadSimulation } from '#course/start/simulation.ts';
+import { drawInt } from '#simulator/kernel/random.ts';
+import { codeOf, compileSource } from '#site/exercises/files.ts';
+import { CATALOG, loadExercise, loadSetup } from '#site/exercises/index.ts';
+import { loadTickets } from '#site/exercises/tickets.ts';
+import { checkSentences } from '#widgets/ui/text/check-sentences.ts';
 
 const LABS = ['LAB-08', 'LAB-11'];
 const DRILLS = ['replication-1', 'red-node-1'];

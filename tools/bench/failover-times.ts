@@ -1,6 +1,6 @@
 /** Measures a guest's failover in a three-node cluster, in simulated milliseconds from its node's power loss. */
-import { type FailoverRun, measureFailover, type Victim } from '../../src/simulator/experiments/failover.ts';
-import { presets } from '../../src/simulator/scenarios/presets.ts';
+import { type FailoverRun, measureFailover, type Victim } from '#simulator/experiments/failover.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
 import { quantile } from './measure.ts';
 
 const FAILOVERS = 200;

@@ -7,8 +7,8 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser } from '@playwright/test';
-import { type Assignment, writeAssignment } from '../../src/course/assignment/assignment.ts';
-import { type HandIn, writeHandIn } from '../../src/course/assignment/hand-in.ts';
+import { type Assignment, writeAssignment } from '#course/assignment/assignment.ts';
+import { type HandIn, writeHandIn } from '#course/assignment/hand-in.ts';
 import { LAPTOP, withBrowser } from './browser.ts';
 import { generateClassWork } from './class-work.ts';
 

@@ -3,9 +3,9 @@
  * inputs, and the time and memory of its command-line version, `inspect`.
  */
 import { spawnSync } from 'node:child_process';
+import { parsePaste } from '#my-cluster/parse/parse.ts';
+import { EXAMPLE } from '#widgets/activities/my-cluster/example.ts';
 import manifest from '../../package.json' with { type: 'json' };
-import { parsePaste } from '../../src/my-cluster/parse/parse.ts';
-import { EXAMPLE } from '../../src/widgets/activities/my-cluster/example.ts';
 import { largePaste } from './large-paste.ts';
 import { measureCpuMs, quantile } from './measure.ts';
 

@@ -2,7 +2,7 @@
  * Generates benchmark input for the "My cluster" analysis tool: the command output of the largest supported cluster,
  * with two Corosync links, ZFS, and replication and HA for every guest.
  */
-import { LIMITS } from '../../src/my-cluster/limits.ts';
+import { LIMITS } from '#my-cluster/limits.ts';
 
 const NODES = Array.from({ length: LIMITS.nodes }, (_, at) => ({ name: `pve${at + 1}`, id: at + 1 }));
 const NOW = 'Mon Mar  2 09:00:04 2026';

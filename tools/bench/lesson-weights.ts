@@ -1,6 +1,6 @@
 /** Measures each German lesson's download before any interaction: HTML, CSS and JavaScript, each file gzipped. */
 import type { Response } from '@playwright/test';
-import { COURSE, lessonSlug } from '../../src/site/course/course-map.ts';
+import { COURSE, lessonSlug } from '#site/course/course-map.ts';
 import { LAPTOP, withBrowser } from './browser.ts';
 import { weightOf } from './page-weights.ts';
 

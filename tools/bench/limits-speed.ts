@@ -4,7 +4,7 @@
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { startSimulation } from '../../src/shell/simulation.ts';
+import { startSimulation } from '#shell/simulation.ts';
 import { measureWallMs, quantile } from './measure.ts';
 
 const POOL = 'zpool create tank sda';

@@ -3,10 +3,10 @@
  * throttled CPU and network, beside the tour's first figure. It also weighs the scripts of whole rounds.
  */
 import type { Browser, Page, Response } from '@playwright/test';
-import { START_FRAGMENT } from '../../src/course/practice/today.ts';
-import { formatProgress } from '../../src/course/progress/format.ts';
-import { EMPTY_PROGRESS, type SavedProgress, withEntry } from '../../src/course/progress/saved-progress.ts';
-import { LESSONS } from '../../src/site/course/course-map.ts';
+import { START_FRAGMENT } from '#course/practice/today.ts';
+import { formatProgress } from '#course/progress/format.ts';
+import { EMPTY_PROGRESS, type SavedProgress, withEntry } from '#course/progress/saved-progress.ts';
+import { LESSONS } from '#site/course/course-map.ts';
 import { LAPTOP, withBrowser } from './browser.ts';
 import { type Load, loadOnce, pressEarly, RUNS, summary } from './first-figure.ts';
 import { weightOf } from './page-weights.ts';

@@ -3,7 +3,7 @@
  * `quorate serve` lets the browser cache scripts and styles, which makes each further page of a test load faster.
  */
 import { createServer } from 'node:http';
-import { handlerFor } from '../../src/cli/serve.ts';
-import { readSite } from '../../src/site/build/site-files.ts';
+import { handlerFor } from '#cli/serve.ts';
+import { readSite } from '#site/build/site-files.ts';
 
 createServer(handlerFor(readSite('dist'), '/')).listen(Number(process.argv[2]), 'localhost');

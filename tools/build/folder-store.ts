@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
-import type { ResultStore } from '../../src/course/base/build-results.ts';
+import type { ResultStore } from '#course/base/build-results.ts';
 
 /** A store with one file per result, which several processes can use at once. */
 export function folderStore(folder: string): ResultStore {

@@ -1,22 +1,22 @@
 /** The slow results that pages need. A result that is missing here is only computed later, by its page. */
 
-import { FAMILY_IDS } from '../../src/course/quiz/pictures/family.ts';
-import { loadSimulation } from '../../src/course/start/simulation.ts';
-import { architectures } from '../../src/course/three-architectures/architectures.ts';
-import { presetRun } from '../../src/course/three-architectures/preset-runs.ts';
-import { type FaultPreset, faultPresets } from '../../src/course/three-architectures/timeline.ts';
-import { LANGUAGES, ROOT_LANGUAGE } from '../../src/i18n/language.ts';
-import { guideOf } from '../../src/site/exercises/catalog.ts';
-import { CATALOG, labIds, loadExercise, loadSetup } from '../../src/site/exercises/index.ts';
-import { playedGuide } from '../../src/site/how-to/play-guide.ts';
-import { stepPaths } from '../../src/site/labs/step-paths.ts';
-import { localBank } from '../../src/site/quizzes/bank.ts';
-import { familyCases } from '../../src/site/quizzes/pictures.ts';
-import { playSession } from '../../src/site/sessions/play-session.ts';
-import { workshopSlots } from '../../src/site/workshop/plan.ts';
-import { playedSteps } from '../../src/site/workshop/played-steps.ts';
-import { demoPowerCut } from '../../src/site/worlds/bet-rows.ts';
-import { preparedDemo } from '../../src/site/worlds/demo-steps.ts';
+import { FAMILY_IDS } from '#course/quiz/pictures/family.ts';
+import { loadSimulation } from '#course/start/simulation.ts';
+import { architectures } from '#course/three-architectures/architectures.ts';
+import { presetRun } from '#course/three-architectures/preset-runs.ts';
+import { type FaultPreset, faultPresets } from '#course/three-architectures/timeline.ts';
+import { LANGUAGES, ROOT_LANGUAGE } from '#i18n/language.ts';
+import { guideOf } from '#site/exercises/catalog.ts';
+import { CATALOG, labIds, loadExercise, loadSetup } from '#site/exercises/index.ts';
+import { playedGuide } from '#site/how-to/play-guide.ts';
+import { stepPaths } from '#site/labs/step-paths.ts';
+import { localBank } from '#site/quizzes/bank.ts';
+import { familyCases } from '#site/quizzes/pictures.ts';
+import { playSession } from '#site/sessions/play-session.ts';
+import { workshopSlots } from '#site/workshop/plan.ts';
+import { playedSteps } from '#site/workshop/played-steps.ts';
+import { demoPowerCut } from '#site/worlds/bet-rows.ts';
+import { preparedDemo } from '#site/worlds/demo-steps.ts';
 import { lessonSessions } from './lesson-sessions.ts';
 
 function playSessions(): void {

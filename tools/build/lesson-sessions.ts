@@ -1,6 +1,6 @@
 import { runInNewContext } from 'node:vm';
-import type { Lang } from '../../src/i18n/language.ts';
-import type { SessionSpec } from '../../src/site/sessions/play-session.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { SessionSpec } from '#site/sessions/play-session.ts';
 import { elementsOf, readPage, slugsOf } from '../content/lesson-page.ts';
 
 function specOf({ start, stage, before, lines }: Readonly<Record<string, string>>): SessionSpec[] {

@@ -1,5 +1,5 @@
 /** The build's second process. It runs the pages' simulations while Astro bundles. */
-import { builtInCatalog } from '../../src/site/exercises/catalog.ts';
+import { builtInCatalog } from '#site/exercises/catalog.ts';
 
 // The bundler needs the exercises soon, and loading the jobs takes seconds.
 builtInCatalog();

@@ -1,6 +1,6 @@
 /** Checks the question bank's structure and size, and that answers cannot be guessed from the form of the options. */
-import { LANGUAGES } from '../../src/i18n/language.ts';
-import { localBank } from '../../src/site/quizzes/bank.ts';
+import { LANGUAGES } from '#i18n/language.ts';
+import { localBank } from '#site/quizzes/bank.ts';
 import { bankProblems, lengthShares, percent, templatesIn } from '../content/quiz-rules.ts';
 import type { CheckResult } from './sizes.ts';
 

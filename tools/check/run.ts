@@ -1,5 +1,9 @@
-/** `npm run check`: runs all static checks. With `--styles PATH…`, it only lists what the style check counts there. */
+/**
+ * `npm run check`: runs all static checks. With `--styles PATH…`, it only lists what the style check counts there.
+ * `npm run format` calls it with `--fix-imports`.
+ */
 import { spawn } from 'node:child_process';
+import { checkImports, fixImports } from './imports.ts';
 import { type CheckResult, checkSizes } from './sizes.ts';
 import { checkSpelling } from './spelling.ts';
 import { checkStyles, listOwnStyles } from './styles.ts';
@@ -9,6 +13,10 @@ if (option === '--styles') {
   const listing = listOwnStyles(paths.length > 0 ? paths : ['src']);
   // A pipe is written asynchronously, and exiting at once would cut the listing short.
   await new Promise((resolve) => process.stdout.write(`${listing.join('\n')}\n`, resolve));
+  process.exit();
+}
+if (option === '--fix-imports') {
+  fixImports();
   process.exit();
 }
 
@@ -55,6 +63,7 @@ const CHECKS: readonly { name: string; run: () => CheckResult | Promise<CheckRes
     name: 'layers and import cycles',
     run: npxCheck('depcruise', '--config', 'tools/check/layers.mjs', 'src', 'labs'),
   },
+  { name: 'spelling of imports', run: checkImports },
   { name: 'unused code', run: npxCheck('knip', '--no-progress', '--no-config-hints') },
   { name: 'files that only tests use', run: npxCheck('knip', '--no-progress', '--production', '--files') },
   { name: 'file sizes', run: checkSizes },

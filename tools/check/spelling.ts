@@ -4,7 +4,7 @@
  */
 
 import { spawn } from 'node:child_process';
-import { LANGUAGES, type Lang } from '../../src/i18n/language.ts';
+import { LANGUAGES, type Lang } from '#i18n/language.ts';
 import { wordListPath, wordListProblems } from '../spelling/words.ts';
 import type { CheckResult } from './sizes.ts';
 

@@ -4,11 +4,11 @@
  * that change while a pool runs.
  */
 
-import { occupiedSpace } from '../../src/simulator/zfs/space/occupied.ts';
-import { poolSpace } from '../../src/simulator/zfs/space/pool-space.ts';
-import { thickReservation } from '../../src/simulator/zfs/space/reservation.ts';
-import { wholeDiskBytes } from '../../src/simulator/zfs/vdev/device.ts';
-import type { Geometry, Layout, TopLevelVdev } from '../../src/simulator/zfs/vdev/layout.ts';
+import { occupiedSpace } from '#simulator/zfs/space/occupied.ts';
+import { poolSpace } from '#simulator/zfs/space/pool-space.ts';
+import { thickReservation } from '#simulator/zfs/space/reservation.ts';
+import { wholeDiskBytes } from '#simulator/zfs/vdev/device.ts';
+import type { Geometry, Layout, TopLevelVdev } from '#simulator/zfs/vdev/layout.ts';
 import type { TableRecording } from './recording.ts';
 import type { ScenarioResult, StepResult } from './result.ts';
 import { unreplayedTable } from './unreplayed.ts';

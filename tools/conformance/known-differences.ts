@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import * as z from 'zod/mini';
-import { DIFFERENCE_KINDS } from '../../src/site/conformance/schema.ts';
+import { DIFFERENCE_KINDS } from '#site/conformance/schema.ts';
 import type { ScenarioResult } from './result.ts';
 
 const FILE = 'tests/conformance/known-differences.json';

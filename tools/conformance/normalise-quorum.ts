@@ -4,7 +4,7 @@
  * `tests/recordings/quorum/README.md`. Counters and ring ids are not masked: `counters.ts` and `ring-pairs.ts`
  * compare them.
  */
-import { memoize } from '../../src/simulator/kernel/memoize.ts';
+import { memoize } from '#simulator/kernel/memoize.ts';
 
 interface Rule {
   readonly what: string;

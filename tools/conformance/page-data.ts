@@ -10,7 +10,7 @@ import {
   type Difference,
   FAMILY_NAMES,
   type FamilyFigures,
-} from '../../src/site/conformance/schema.ts';
+} from '#site/conformance/schema.ts';
 import { CEPH_TOLERANCES, CEPH_VERSION } from './ceph/facts.ts';
 import type { Results } from './families.ts';
 import type { KnownDifferences } from './known-differences.ts';

@@ -2,7 +2,7 @@
  * Builds the simulator's `ClusterSpec` for the hosts of a quorum recording (a session captured on a real corosync
  * test cluster).
  */
-import type { ClusterSpec, HostSpec } from '../../src/simulator/scenario.ts';
+import type { ClusterSpec, HostSpec } from '#simulator/scenario.ts';
 import type { QuorumRecording } from './recording.ts';
 
 /** These units do not start at boot, because the recording's steps start them. */

@@ -4,16 +4,16 @@
  * cut link, and the observations after it.
  */
 
-import { nodesOf, withoutNode } from '../../src/shell/programs/pvecm/cluster-config.ts';
-import type { Fault } from '../../src/simulator/hardware/types.ts';
-import { injectFault } from '../../src/simulator/os/faults.ts';
-import { placeFile } from '../../src/simulator/os/files/local-space.ts';
-import { failUnit, startUnit, stopUnit } from '../../src/simulator/os/units.ts';
-import { CONFIG_PATH } from '../../src/simulator/quorum/config-check.ts';
-import { killNode, reloadConfig, setExpectedVotes } from '../../src/simulator/quorum/operations.ts';
-import { parseLinkKey } from '../../src/simulator/quorum/paths.ts';
-import { quorumView } from '../../src/simulator/quorum/views.ts';
-import { type ClusterSpec, createWorld } from '../../src/simulator/scenario.ts';
+import { nodesOf, withoutNode } from '#shell/programs/pvecm/cluster-config.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import { injectFault } from '#simulator/os/faults.ts';
+import { placeFile } from '#simulator/os/files/local-space.ts';
+import { failUnit, startUnit, stopUnit } from '#simulator/os/units.ts';
+import { CONFIG_PATH } from '#simulator/quorum/config-check.ts';
+import { killNode, reloadConfig, setExpectedVotes } from '#simulator/quorum/operations.ts';
+import { parseLinkKey } from '#simulator/quorum/paths.ts';
+import { quorumView } from '#simulator/quorum/views.ts';
+import { type ClusterSpec, createWorld } from '#simulator/scenario.ts';
 import { recordedClusterSpec } from './quorum-lab-spec.ts';
 import { type MissedLink, missedLinks } from './quorum-missed-links.ts';
 import type { ObservedNode, QuorumRecording, QuorumStep } from './recording.ts';

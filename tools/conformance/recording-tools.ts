@@ -3,10 +3,10 @@
  * script ran these programs to capture error numbers and durations.
  */
 
-import { strerror } from '../../src/shell/strerror.ts';
-import type { Process, Program, ProgramRun } from '../../src/shell/types.ts';
-import type { Errno, FileResult } from '../../src/simulator/os/types.ts';
-import { clusterFileSystem } from '../../src/simulator/pmxcfs/filesystem.ts';
+import { strerror } from '#shell/strerror.ts';
+import type { Process, Program, ProgramRun } from '#shell/types.ts';
+import type { Errno, FileResult } from '#simulator/os/types.ts';
+import { clusterFileSystem } from '#simulator/pmxcfs/filesystem.ts';
 
 /** Matches a line of the recorded Python script, and captures its label, system call and arguments. */
 const CALL =

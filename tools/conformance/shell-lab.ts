@@ -4,15 +4,15 @@
  */
 
 import * as z from 'zod/mini';
-import { programs } from '../../src/shell/programs/index.ts';
-import { emptyShellState, shellSubsystem } from '../../src/shell/session/subsystem.ts';
-import type { OutputChunk, ShellWorld } from '../../src/shell/types.ts';
-import { clusterSubsystems } from '../../src/simulator/cluster.ts';
-import { createEngine } from '../../src/simulator/kernel/engine.ts';
-import type { Subsystem } from '../../src/simulator/kernel/types.ts';
-import { dropFile, placeFile } from '../../src/simulator/os/files/local-space.ts';
-import { AUTHKEY_PATH, CONFIG_PATH } from '../../src/simulator/quorum/config-check.ts';
-import { createWorld } from '../../src/simulator/scenario.ts';
+import { programs } from '#shell/programs/index.ts';
+import { emptyShellState, shellSubsystem } from '#shell/session/subsystem.ts';
+import type { OutputChunk, ShellWorld } from '#shell/types.ts';
+import { clusterSubsystems } from '#simulator/cluster.ts';
+import { createEngine } from '#simulator/kernel/engine.ts';
+import type { Subsystem } from '#simulator/kernel/types.ts';
+import { dropFile, placeFile } from '#simulator/os/files/local-space.ts';
+import { AUTHKEY_PATH, CONFIG_PATH } from '#simulator/quorum/config-check.ts';
+import { createWorld } from '#simulator/scenario.ts';
 import { createQuorumLab, type QuorumLab } from './quorum-lab.ts';
 import { recordedClusterSpec } from './quorum-lab-spec.ts';
 import type { QuorumRecording } from './recording.ts';

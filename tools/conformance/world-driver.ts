@@ -3,11 +3,11 @@
  * shell.
  */
 import * as z from 'zod/mini';
-import { clusterSubsystems, type World } from '../../src/simulator/cluster.ts';
-import { createEngine } from '../../src/simulator/kernel/engine.ts';
-import type { Context, Subsystem } from '../../src/simulator/kernel/types.ts';
+import { clusterSubsystems, type World } from '#simulator/cluster.ts';
+import { createEngine } from '#simulator/kernel/engine.ts';
+import type { Context, Subsystem } from '#simulator/kernel/types.ts';
 
-declare module '../../src/simulator/kernel/types.ts' {
+declare module '#simulator/kernel/types.ts' {
   interface InputMap {
     /** Calls the next function that `act` has queued. */
     'lab.act': Record<never, never>;

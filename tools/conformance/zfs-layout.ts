@@ -1,5 +1,5 @@
 /** Parses the vdev layouts and sizes in the two CSV tables of the ZFS recordings. */
-import type { Layout } from '../../src/simulator/zfs/vdev/layout.ts';
+import type { Layout } from '#simulator/zfs/vdev/layout.ts';
 
 const DRAID = /^draid([123]?):(\d+)d:\d+c:(\d+)s$/;
 const RAIDZ = /^raidz([123]?)$/;

@@ -3,7 +3,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { parseFrontmatter } from 'astro/markdown';
-import { LANGUAGES, type Lang } from '../../src/i18n/language.ts';
+import { LANGUAGES, type Lang } from '#i18n/language.ts';
 import { stringsIn } from './lesson-page.ts';
 
 const CONTENT = fileURLToPath(new URL('../../content/', import.meta.url));

@@ -3,10 +3,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { parseFrontmatter } from 'astro/markdown';
 import { type MdastNode, mdxToMdast } from 'satteri';
-import { type Lang, languageFolder, splitLanguage } from '../../src/i18n/language.ts';
-import { COURSE, lessonSlug } from '../../src/site/course/course-map.ts';
-import { workedText } from '../../src/site/figures/worked/worked-value.ts';
-import { workedValue } from '../../src/site/figures/worked/worked-values.ts';
+import { type Lang, languageFolder, splitLanguage } from '#i18n/language.ts';
+import { COURSE, lessonSlug } from '#site/course/course-map.ts';
+import { workedText } from '#site/figures/worked/worked-value.ts';
+import { workedValue } from '#site/figures/worked/worked-values.ts';
 
 const DOCS = new URL('../../content/docs/', import.meta.url);
 

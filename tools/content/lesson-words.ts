@@ -1,6 +1,6 @@
 /** Counts the words of each lesson, and checks that neither language leaves out much of what the other says. */
-import { LANGUAGES, type Lang } from '../../src/i18n/language.ts';
-import { findLesson, LESSONS } from '../../src/site/course/course-map.ts';
+import { LANGUAGES, type Lang } from '#i18n/language.ts';
+import { findLesson, LESSONS } from '#site/course/course-map.ts';
 import { lessonSlugs, proseOf, readPage, slugsOf, wordCount } from './lesson-page.ts';
 
 /** The permitted ratio of English to German words. The English lesson is rewritten, not translated word for word. */

@@ -2,9 +2,9 @@
  * Checks that the question bank is large enough, and that the length or number of options does not give answers away.
  * A template is a question with several variants.
  */
-import { MODULE_QUIZ_SIZE } from '../../src/course/quiz/draw.ts';
-import type { BankQuestion } from '../../src/course/quiz/local-bank.ts';
-import type { LocalOption, LocalQuestion } from '../../src/course/quiz/local-question.ts';
+import { MODULE_QUIZ_SIZE } from '#course/quiz/draw.ts';
+import type { BankQuestion } from '#course/quiz/local-bank.ts';
+import type { LocalOption, LocalQuestion } from '#course/quiz/local-question.ts';
 
 const QUESTIONS_MIN = 200;
 const TEMPLATES_MIN = 40;

@@ -3,15 +3,15 @@
  * "The talk" is the presentation on which the course is based; "the short talk" is a selection of its slides.
  */
 
-import { textsIn } from '../../src/course/exercise/compile.ts';
-import { minuteClockText } from '../../src/i18n/duration.ts';
-import type { Lang } from '../../src/i18n/language.ts';
-import { plural } from '../../src/i18n/plural.ts';
-import { WEBINAR_SLIDES } from '../../src/presenter/slides.ts';
-import { slideSources, webinarSources } from '../../src/site/build/slides.ts';
-import { readExercise } from '../../src/site/exercises/files.ts';
-import { QUESTION_SECONDS, readQuestions } from '../../src/site/presenter/question-file.ts';
-import { WORDS_PER_MINUTE } from '../../src/site/presenter/speaking-rate.ts';
+import { textsIn } from '#course/exercise/compile.ts';
+import { minuteClockText } from '#i18n/duration.ts';
+import type { Lang } from '#i18n/language.ts';
+import { plural } from '#i18n/plural.ts';
+import { WEBINAR_SLIDES } from '#presenter/slides.ts';
+import { slideSources, webinarSources } from '#site/build/slides.ts';
+import { readExercise } from '#site/exercises/files.ts';
+import { QUESTION_SECONDS, readQuestions } from '#site/presenter/question-file.ts';
+import { WORDS_PER_MINUTE } from '#site/presenter/speaking-rate.ts';
 import {
   type Element,
   elementsOf,

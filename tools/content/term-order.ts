@@ -1,8 +1,8 @@
 /** Walks lessons in order, and finds the glossary terms that they use before explaining them. */
 import type { MdastNode } from 'satteri';
-import type { Lang } from '../../src/i18n/language.ts';
-import type { GlossaryEntry } from '../../src/site/glossary/entry.ts';
-import { escapeRegExp } from '../../src/site/glossary/first-uses.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { GlossaryEntry } from '#site/glossary/entry.ts';
+import { escapeRegExp } from '#site/glossary/first-uses.ts';
 import { elementsOf, isCodeOrCommand, isComponent, nodesOf, type Page, textOf } from './lesson-page.ts';
 
 /** Returns the text that a component without children shows, such as a figure's captions or a question. */

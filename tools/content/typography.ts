@@ -2,7 +2,7 @@
  * Typography rules for reader-facing text. Each returns its matches with context, so that a failure shows where to
  * look.
  */
-import type { Lang } from '../../src/i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 
 const around = (text: string, at: number): string => text.slice(Math.max(0, at - 25), at + 25).trim();
 

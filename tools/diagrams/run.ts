@@ -3,12 +3,7 @@
  * It also draws the link previews. Both are committed; the site's build only reads them.
  */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import {
-  type DiagramSource,
-  readDiagram,
-  rendererOf,
-  svgFileNameOf,
-} from '../../src/site/diagrams/source.ts';
+import { type DiagramSource, readDiagram, rendererOf, svgFileNameOf } from '#site/diagrams/source.ts';
 import { openDiagramRenderer } from './drawing/draw.ts';
 import { drawPreviews } from './previews/draw.ts';
 

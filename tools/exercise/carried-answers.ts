@@ -1,5 +1,5 @@
 /** Plays a guide with answers from other guides that may no longer be true, because the cluster has changed since. */
-import type { Guide } from '../../src/course/how-to/guide.ts';
+import type { Guide } from '#course/how-to/guide.ts';
 import {
   carriedAnswer,
   type Probe,
@@ -7,10 +7,10 @@ import {
   probesOf,
   questionOfProbe,
   stopsOf,
-} from '../../src/course/how-to/outline.ts';
-import type { Answers } from '../../src/course/how-to/questions.ts';
-import { type RunContext, runMistaken, type VariantResult } from '../../src/course/how-to/run-variant.ts';
-import type { Variant } from '../../src/course/how-to/schema.ts';
+} from '#course/how-to/outline.ts';
+import type { Answers } from '#course/how-to/questions.ts';
+import { type RunContext, runMistaken, type VariantResult } from '#course/how-to/run-variant.ts';
+import type { Variant } from '#course/how-to/schema.ts';
 
 /** The answers with which a probe can arrive. Wrong ones to a shared question are among the single wrong answers. */
 function possibleAnswers(guide: Guide, probe: Probe, truth: string | undefined): readonly string[] {

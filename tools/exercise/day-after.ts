@@ -3,18 +3,18 @@
  * reboot in turn, and each machine that is off is switched on.
  */
 
-import { HARM_CHECKS } from '../../src/course/exercise/checks/harms.ts';
-import type { World } from '../../src/course/exercise/exercise.ts';
-import { isOff, isQuorate, isUp, votes } from '../../src/course/exercise/facts/cluster.ts';
-import { nodesOf } from '../../src/course/exercise/facts/since-start.ts';
-import { parseScript, play, type Stage } from '../../src/course/how-to/stage.ts';
-import { runFrom } from '../../src/course/judge/baseline.ts';
-import { guestConfig } from '../../src/simulator/guests/config.ts';
-import { isAnswering } from '../../src/simulator/guests/heartbeat.ts';
-import { resourcesOf } from '../../src/simulator/ha/live/resources.ts';
-import { corosyncConfig } from '../../src/simulator/quorum/views.ts';
-import { isOn } from '../../src/simulator/settings/values.ts';
-import { lastWriteMs } from '../../src/simulator/storage/guest-writes.ts';
+import { HARM_CHECKS } from '#course/exercise/checks/harms.ts';
+import type { World } from '#course/exercise/exercise.ts';
+import { isOff, isQuorate, isUp, votes } from '#course/exercise/facts/cluster.ts';
+import { nodesOf } from '#course/exercise/facts/since-start.ts';
+import { parseScript, play, type Stage } from '#course/how-to/stage.ts';
+import { runFrom } from '#course/judge/baseline.ts';
+import { guestConfig } from '#simulator/guests/config.ts';
+import { isAnswering } from '#simulator/guests/heartbeat.ts';
+import { resourcesOf } from '#simulator/ha/live/resources.ts';
+import { corosyncConfig } from '#simulator/quorum/views.ts';
+import { isOn } from '#simulator/settings/values.ts';
+import { lastWriteMs } from '#simulator/storage/guest-writes.ts';
 import { endStateOf } from './end-state.ts';
 
 const MINUTE_MS = 60_000;

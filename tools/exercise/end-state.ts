@@ -1,7 +1,7 @@
 /** Tells whether two runs of the matrix leave the same cluster behind, whenever and however they got there. */
 import { createHash } from 'node:crypto';
-import type { World } from '../../src/course/exercise/exercise.ts';
-import { votes } from '../../src/course/exercise/facts/cluster.ts';
+import type { World } from '#course/exercise/exercise.ts';
+import { votes } from '#course/exercise/facts/cluster.ts';
 
 /** Logs, the reader's own files, and states that a daemon writes again every few seconds. */
 const TRANSIENT_FILE = /^\/(var\/log|var\/lib\/corosync|var\/lib\/pve-manager|run|tmp|root\/(?!\.ssh))/;

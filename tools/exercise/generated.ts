@@ -1,11 +1,11 @@
 /** Generates the JSON Schema of exercise files and the reference page of the available checks. */
 import * as z from 'zod/mini';
-import { CHECKS } from '../../src/course/exercise/checks/index.ts';
-import { exerciseSchema } from '../../src/course/exercise/schema.ts';
-import { textsSchema } from '../../src/course/exercise/texts-schema.ts';
-import { guideFields } from '../../src/course/how-to/schema.ts';
-import { SHOWN_CHECKS } from '../../src/my-cluster/lab-check/observable-checks.ts';
-import { checkSentences } from '../../src/widgets/ui/text/check-sentences.ts';
+import { CHECKS } from '#course/exercise/checks/index.ts';
+import { exerciseSchema } from '#course/exercise/schema.ts';
+import { textsSchema } from '#course/exercise/texts-schema.ts';
+import { guideFields } from '#course/how-to/schema.ts';
+import { SHOWN_CHECKS } from '#my-cluster/lab-check/observable-checks.ts';
+import { checkSentences } from '#widgets/ui/text/check-sentences.ts';
 
 /** Returns the JSON Schema that editors use to validate exercise files. `#/$defs/texts` describes a language file. */
 function jsonSchema(): string {

@@ -1,10 +1,10 @@
 /** Tests what a guide claims, each time on a copy of the cluster: its verdicts, and that a failover works after "Verify". */
-import { problemOf } from '../../src/course/exercise/problem.ts';
-import type { Guide } from '../../src/course/how-to/guide.ts';
-import type { Observer } from '../../src/course/how-to/reader.ts';
-import type { Variant } from '../../src/course/how-to/schema.ts';
-import { type Goals, parseScript, play, type Stage } from '../../src/course/how-to/stage.ts';
-import { runFrom } from '../../src/course/judge/baseline.ts';
+import { problemOf } from '#course/exercise/problem.ts';
+import type { Guide } from '#course/how-to/guide.ts';
+import type { Observer } from '#course/how-to/reader.ts';
+import type { Variant } from '#course/how-to/schema.ts';
+import { type Goals, parseScript, play, type Stage } from '#course/how-to/stage.ts';
+import { runFrom } from '#course/judge/baseline.ts';
 
 const FAILOVER_MS = 360_000;
 

@@ -1,6 +1,6 @@
 /** Finds what would let a guide's page differ from what the matrix plays. */
-import { actionsOf, beginsWith } from '../../src/course/how-to/guide.ts';
-import { EXAMPLE_NAME, GUEST_WORDS } from '../../src/course/how-to/names.ts';
+import { actionsOf, beginsWith } from '#course/how-to/guide.ts';
+import { EXAMPLE_NAME, GUEST_WORDS } from '#course/how-to/names.ts';
 import {
   ALL_STEPS,
   allInstructions,
@@ -12,13 +12,13 @@ import {
   stepsOf,
   stopsOf,
   withVerify,
-} from '../../src/course/how-to/outline.ts';
-import { factsDecidedBy, termsOf } from '../../src/course/how-to/questions.ts';
-import { variantsOf } from '../../src/course/how-to/run-variant.ts';
-import { guideState } from '../../src/course/how-to/state.ts';
-import { fillText, valuesOf } from '../../src/course/how-to/template.ts';
-import { answerSets } from '../../src/site/how-to/cases.ts';
-import { loadGuide, runContext } from '../../src/site/how-to/files.ts';
+} from '#course/how-to/outline.ts';
+import { factsDecidedBy, termsOf } from '#course/how-to/questions.ts';
+import { variantsOf } from '#course/how-to/run-variant.ts';
+import { guideState } from '#course/how-to/state.ts';
+import { fillText, valuesOf } from '#course/how-to/template.ts';
+import { answerSets } from '#site/how-to/cases.ts';
+import { loadGuide, runContext } from '#site/how-to/files.ts';
 
 type Guide = ReturnType<typeof loadGuide>;
 

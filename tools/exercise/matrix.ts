@@ -1,10 +1,10 @@
 /** `npm run exercise -- matrix`: plays guides on all their variants and records the outcomes. */
 import { globSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { problemOf } from '../../src/course/exercise/problem.ts';
-import type { Guide } from '../../src/course/how-to/guide.ts';
-import { allInstructions, type Instruction } from '../../src/course/how-to/outline.ts';
-import type { Observer } from '../../src/course/how-to/reader.ts';
+import { problemOf } from '#course/exercise/problem.ts';
+import type { Guide } from '#course/how-to/guide.ts';
+import { allInstructions, type Instruction } from '#course/how-to/outline.ts';
+import type { Observer } from '#course/how-to/reader.ts';
 import {
   EXAMPLE,
   type Outcome,
@@ -12,16 +12,10 @@ import {
   runVariant,
   type VariantResult,
   variantsOf,
-} from '../../src/course/how-to/run-variant.ts';
-import type { Variant } from '../../src/course/how-to/schema.ts';
-import { MAIN_FILE } from '../../src/site/exercises/files.ts';
-import {
-  GUIDES_FOLDER,
-  loadGuide,
-  loadGuideCode,
-  outcomesFile,
-  runContext,
-} from '../../src/site/how-to/files.ts';
+} from '#course/how-to/run-variant.ts';
+import type { Variant } from '#course/how-to/schema.ts';
+import { MAIN_FILE } from '#site/exercises/files.ts';
+import { GUIDES_FOLDER, loadGuide, loadGuideCode, outcomesFile, runContext } from '#site/how-to/files.ts';
 import { playCarried } from './carried-answers.ts';
 import { dayAfter } from './day-after.ts';
 import { claimChecker } from './guide-claims.ts';

@@ -1,7 +1,7 @@
 /** Creates the folder of a new lab from a small template that passes `exercise check`. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { LESSONS } from '../../src/site/course/course-map.ts';
+import { LESSONS } from '#site/course/course-map.ts';
 
 const TEMPLATE = join(import.meta.dirname, 'template');
 

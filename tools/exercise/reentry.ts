@@ -1,16 +1,11 @@
 /** Enters a guide again after each step that changes the cluster, as a reader who has nothing stored. */
-import type { World } from '../../src/course/exercise/exercise.ts';
-import { actionsOf, type Guide } from '../../src/course/how-to/guide.ts';
-import { isReadOnly } from '../../src/course/how-to/read-only.ts';
-import { type Observer, Reader } from '../../src/course/how-to/reader.ts';
-import {
-  beginJourney,
-  type RunContext,
-  runMistaken,
-  runVariant,
-} from '../../src/course/how-to/run-variant.ts';
-import type { Follow, Variant } from '../../src/course/how-to/schema.ts';
-import { fillText } from '../../src/course/how-to/template.ts';
+import type { World } from '#course/exercise/exercise.ts';
+import { actionsOf, type Guide } from '#course/how-to/guide.ts';
+import { isReadOnly } from '#course/how-to/read-only.ts';
+import { type Observer, Reader } from '#course/how-to/reader.ts';
+import { beginJourney, type RunContext, runMistaken, runVariant } from '#course/how-to/run-variant.ts';
+import type { Follow, Variant } from '#course/how-to/schema.ts';
+import { fillText } from '#course/how-to/template.ts';
 import { claimChecker } from './guide-claims.ts';
 
 interface PlayedStep {

@@ -4,22 +4,22 @@
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fingerprintOf } from '../../src/course/base/fingerprint.ts';
-import { bindExercise } from '../../src/course/exercise/bind.ts';
-import { labName } from '../../src/course/exercise/lab-name.ts';
-import { playStep, referencedSetup } from '../../src/course/exercise/play.ts';
-import { rightAnswer } from '../../src/course/quiz/right-answer.ts';
-import { loadSimulation } from '../../src/course/start/simulation.ts';
-import { FALLBACK_LANGUAGE } from '../../src/i18n/language.ts';
-import { builtInCatalog } from '../../src/site/exercises/catalog.ts';
-import { codeOf, compileSource, type ExerciseSource } from '../../src/site/exercises/files.ts';
+import { fingerprintOf } from '#course/base/fingerprint.ts';
+import { bindExercise } from '#course/exercise/bind.ts';
+import { labName } from '#course/exercise/lab-name.ts';
+import { playStep, referencedSetup } from '#course/exercise/play.ts';
+import { rightAnswer } from '#course/quiz/right-answer.ts';
+import { loadSimulation } from '#course/start/simulation.ts';
+import { FALLBACK_LANGUAGE } from '#i18n/language.ts';
+import { builtInCatalog } from '#site/exercises/catalog.ts';
+import { codeOf, compileSource, type ExerciseSource } from '#site/exercises/files.ts';
 import {
   RELEASED_FOLDER,
   type ReleasedExercise,
   readReleased,
   revisionOf,
   revisionsOf,
-} from '../../src/site/exercises/revisions.ts';
+} from '#site/exercises/revisions.ts';
 
 const COMMAND = "'npm run exercise -- release'";
 

@@ -1,10 +1,10 @@
 /** Checks that the built-in exercises are consistent with each other and with the course. */
 
-import { FALLBACK_LANGUAGE, LANGUAGES } from '../../src/i18n/language.ts';
-import { LESSONS } from '../../src/site/course/course-map.ts';
-import { currentLessonId } from '../../src/site/course/merged-lessons.ts';
-import { readCatalog } from '../../src/site/exercises/catalog.ts';
-import { collectTickets } from '../../src/site/exercises/tickets.ts';
+import { FALLBACK_LANGUAGE, LANGUAGES } from '#i18n/language.ts';
+import { LESSONS } from '#site/course/course-map.ts';
+import { currentLessonId } from '#site/course/merged-lessons.ts';
+import { readCatalog } from '#site/exercises/catalog.ts';
+import { collectTickets } from '#site/exercises/tickets.ts';
 
 /** Returns one line per problem. `readCatalog` itself throws for a duplicate id. */
 export async function repositoryProblems(): Promise<readonly string[]> {

@@ -3,9 +3,9 @@
 import { writeFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { runExerciseCommand } from '../../src/cli/exercise/command.ts';
-import { CHECK_OPTIONS, CHECK_USAGE } from '../../src/cli/exercise/usage.ts';
-import { LABS_FOLDER } from '../../src/site/exercises/files.ts';
+import { runExerciseCommand } from '#cli/exercise/command.ts';
+import { CHECK_OPTIONS, CHECK_USAGE } from '#cli/exercise/usage.ts';
+import { LABS_FOLDER } from '#site/exercises/files.ts';
 import { generatedFiles } from './generated.ts';
 import { runMatrixCommand } from './matrix.ts';
 import { createLab } from './new.ts';

@@ -1,8 +1,8 @@
 /** The built pages of the course, put together as one document that can be printed. */
 
 import { readFileSync } from 'node:fs';
-import { type Lang, languageFolder } from '../../src/i18n/language.ts';
-import { COURSE, lessonSlug } from '../../src/site/course/course-map.ts';
+import { type Lang, languageFolder } from '#i18n/language.ts';
+import { COURSE, lessonSlug } from '#site/course/course-map.ts';
 
 /** Where `npm run build` puts the site. */
 export const SITE = new URL('../../dist/', import.meta.url);

@@ -1,7 +1,7 @@
 /** Opens the slides in a browser, to print them or to save them as a PowerPoint file. */
 import type { Page } from '@playwright/test';
-import { type Lang, languageFolder } from '../../src/i18n/language.ts';
-import { type Addresses, replaceLocalLinks } from '../../src/presenter/powerpoint/local-links.ts';
+import { type Lang, languageFolder } from '#i18n/language.ts';
+import { type Addresses, replaceLocalLinks } from '#presenter/powerpoint/local-links.ts';
 
 /** The print views of the handout, relative to a language's root. */
 export const PRINT_VIEWS = {

@@ -5,10 +5,10 @@
 
 import { chmodSync, rmSync, writeFileSync } from 'node:fs';
 import { build } from 'rolldown';
-import { LAB_CLUSTERS } from '../../src/cli/shell/lab-clusters.ts';
-import { PORTABLE_ENV, zipSite } from '../../src/site/build/portable.ts';
-import { readSite } from '../../src/site/build/site-files.ts';
-import { CATALOG_PATH } from '../../src/widgets/study/offline/pack.ts';
+import { LAB_CLUSTERS } from '#cli/shell/lab-clusters.ts';
+import { PORTABLE_ENV, zipSite } from '#site/build/portable.ts';
+import { readSite } from '#site/build/site-files.ts';
+import { CATALOG_PATH } from '#widgets/study/offline/pack.ts';
 import { buildSite } from '../build/build-site.ts';
 
 const FOLDER = 'build/npm';

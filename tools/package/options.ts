@@ -1,7 +1,7 @@
 /** The command line of `npm run package`: its options, their checks and its help. */
 import { parseArgs } from 'node:util';
-import { buildSettings, type HostingSettings } from '../../src/site/build/settings.ts';
-import { COURSE, type CourseModule } from '../../src/site/course/course-map.ts';
+import { buildSettings, type HostingSettings } from '#site/build/settings.ts';
+import { COURSE, type CourseModule } from '#site/course/course-map.ts';
 import { namedModules, type ScormOptions, scormOptions } from './scorm.ts';
 
 export const OPTIONS = {

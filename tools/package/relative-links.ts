@@ -2,7 +2,7 @@
  * Replaces the base path placeholder in the built site with relative links. The site then works under a path that is
  * only known at run time, and on a server without directory indexes.
  */
-import { BASE_PLACEHOLDER } from '../../src/site/build/placeholder.ts';
+import { BASE_PLACEHOLDER } from '#site/build/placeholder.ts';
 
 const SITE_URL = new RegExp(`${BASE_PLACEHOLDER}/([\\w@~./-]*)`, 'g');
 const INLINE_SCRIPT = /(<script(?![^>]*\bsrc=)[^>]*>[\s\S]*?<\/script>)/;

@@ -1,10 +1,10 @@
 /** `npm run package`: a zip of the site and one SCORM 1.2 package per language, and on request per module. */
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { LANGUAGES } from '#i18n/language.ts';
+import { siteFor, unzipSite, zipSite } from '#site/build/portable.ts';
+import type { SiteFiles } from '#site/build/site-files.ts';
 import manifest from '../../package.json' with { type: 'json' };
-import { LANGUAGES } from '../../src/i18n/language.ts';
-import { siteFor, unzipSite, zipSite } from '../../src/site/build/portable.ts';
-import type { SiteFiles } from '../../src/site/build/site-files.ts';
 import { buildNpmFiles, PORTABLE_ARCHIVE } from './npm-files.ts';
 import { GRADING_ADVICE, HELP, type PackageOptions, parseOptions } from './options.ts';
 import { scormPackage, scormSite } from './scorm.ts';

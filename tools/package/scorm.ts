@@ -3,24 +3,19 @@
  * short course or one module.
  */
 
+import { PASS_PERCENT } from '#course/progress/progress.ts';
+import { type Lang, languageFolder, splitLanguage } from '#i18n/language.ts';
+import { bundleScript } from '#site/build/bundle-script.ts';
+import { withPolicy } from '#site/build/csp.ts';
+import { BASE_PLACEHOLDER } from '#site/build/placeholder.ts';
+import { escapeMarkup, rewriteSite, withOperatorLinks } from '#site/build/portable.ts';
+import type { HostingSettings } from '#site/build/settings.ts';
+import { filesOfLanguage, type SiteFiles } from '#site/build/site-files.ts';
+import { COURSE, type CourseModule, lessonSlug, SHORT_COURSE_LESSONS } from '#site/course/course-map.ts';
+import { moduleOutline } from '#site/course/progress-outline.ts';
+import { hostingTexts } from '#site/hosting-texts.ts';
+import { COMPLETION_RULES, type Course } from '#site/lms/result.ts';
 import manifest from '../../package.json' with { type: 'json' };
-import { PASS_PERCENT } from '../../src/course/progress/progress.ts';
-import { type Lang, languageFolder, splitLanguage } from '../../src/i18n/language.ts';
-import { bundleScript } from '../../src/site/build/bundle-script.ts';
-import { withPolicy } from '../../src/site/build/csp.ts';
-import { BASE_PLACEHOLDER } from '../../src/site/build/placeholder.ts';
-import { escapeMarkup, rewriteSite, withOperatorLinks } from '../../src/site/build/portable.ts';
-import type { HostingSettings } from '../../src/site/build/settings.ts';
-import { filesOfLanguage, type SiteFiles } from '../../src/site/build/site-files.ts';
-import {
-  COURSE,
-  type CourseModule,
-  lessonSlug,
-  SHORT_COURSE_LESSONS,
-} from '../../src/site/course/course-map.ts';
-import { moduleOutline } from '../../src/site/course/progress-outline.ts';
-import { hostingTexts } from '../../src/site/hosting-texts.ts';
-import { COMPLETION_RULES, type Course } from '../../src/site/lms/result.ts';
 import { withRelativeLinks } from './relative-links.ts';
 
 const LAUNCH_PAGE = 'launch.html';

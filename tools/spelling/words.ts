@@ -1,6 +1,6 @@
 /** The spell checker's custom word lists: one per language, one word per line, sorted by code point. */
 import { readFileSync } from 'node:fs';
-import type { Lang } from '../../src/i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 
 /** Path of a language's list from the root of the repository. */
 export function wordListPath(lang: Lang): string {

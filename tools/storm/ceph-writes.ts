@@ -2,7 +2,7 @@
  * An invariant of the randomised fault tests: Ceph may accept writes only with enough up-to-date OSDs. The check is
  * independent of the simulator's placement group states.
  */
-import type { ShellWorld } from '../../src/shell/types.ts';
+import type { ShellWorld } from '#shell/types.ts';
 import { CEPH_POOL } from './cluster.ts';
 import type { Breach } from './invariants.ts';
 

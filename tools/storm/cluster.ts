@@ -3,14 +3,14 @@
  * ZFS or on Ceph.
  */
 
-import { shellSubsystems, shellWorld } from '../../src/shell/simulation.ts';
-import type { ShellWorld } from '../../src/shell/types.ts';
-import { createEngine, type Engine } from '../../src/simulator/kernel/engine.ts';
-import { drawInt, textSeed } from '../../src/simulator/kernel/random.ts';
-import { cloneWorld } from '../../src/simulator/kernel/simulation.ts';
-import type { KernelState } from '../../src/simulator/kernel/types.ts';
-import type { ClusterSpec } from '../../src/simulator/scenario.ts';
-import { customClusterSpec } from '../../src/simulator/scenarios/custom-cluster.ts';
+import { shellSubsystems, shellWorld } from '#shell/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { createEngine, type Engine } from '#simulator/kernel/engine.ts';
+import { drawInt, textSeed } from '#simulator/kernel/random.ts';
+import { cloneWorld } from '#simulator/kernel/simulation.ts';
+import type { KernelState } from '#simulator/kernel/types.ts';
+import type { ClusterSpec } from '#simulator/scenario.ts';
+import { customClusterSpec } from '#simulator/scenarios/custom-cluster.ts';
 import {
   LAB,
   labCluster,
@@ -18,7 +18,7 @@ import {
   labWitness,
   QDEVICE_VERSION,
   WITNESS_ADDRESS,
-} from '../../src/simulator/scenarios/lab-world.ts';
+} from '#simulator/scenarios/lab-world.ts';
 import { typeLine } from './typing.ts';
 
 /** Returns a random integer from `min` to `max`, inclusive. */

@@ -3,10 +3,10 @@
  * too. Each covers one node or guest and expires. A `Breach` is a violation, and its `law` names the invariant:
  * `once` (no duplicate guest, master or lock holder) or `data` (no replicated write is lost).
  */
-import type { ShellWorld } from '../../src/shell/types.ts';
-import { findGuest } from '../../src/simulator/guests/config.ts';
-import { processGroupOf } from '../../src/simulator/pmxcfs/cluster-status.ts';
-import { quorumView } from '../../src/simulator/quorum/views.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { findGuest } from '#simulator/guests/config.ts';
+import { processGroupOf } from '#simulator/pmxcfs/cluster-status.ts';
+import { quorumView } from '#simulator/quorum/views.ts';
 import type { Breach } from './invariants.ts';
 
 export interface Excuse {

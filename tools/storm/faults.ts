@@ -1,5 +1,5 @@
 /** The random faults of a storm (a randomised fault test), each with its repair. */
-import type { Fault } from '../../src/simulator/hardware/types.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
 import type { DrawInt, StormCluster } from './cluster.ts';
 
 interface FaultWithRepair {

@@ -1,9 +1,9 @@
 /** Invariants that a simulated cluster must satisfy under any sequence of faults. */
 
-import type { ShellWorld } from '../../src/shell/types.ts';
-import type { SimEvent } from '../../src/simulator/kernel/types.ts';
-import { isWritable } from '../../src/simulator/pmxcfs/cluster-status.ts';
-import { LOCK_LIFETIME_MS } from '../../src/simulator/pmxcfs/locks.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { SimEvent } from '#simulator/kernel/types.ts';
+import { isWritable } from '#simulator/pmxcfs/cluster-status.ts';
+import { LOCK_LIFETIME_MS } from '#simulator/pmxcfs/locks.ts';
 import { GUESTS } from './cluster.ts';
 
 const VMIDS = GUESTS.map((sid) => sid.slice(3));

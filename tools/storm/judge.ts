@@ -2,9 +2,9 @@
  * Checks the invariants during a storm (a randomised fault test). A breach is a violated invariant. An excuse is a
  * temporary exemption for breaches that a real cluster would show too, such as after `pvecm expected 1`.
  */
-import type { ShellWorld } from '../../src/shell/types.ts';
-import type { SimEvent, Subsystem } from '../../src/simulator/kernel/types.ts';
-import { LOCK_LIFETIME_MS } from '../../src/simulator/pmxcfs/locks.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { SimEvent, Subsystem } from '#simulator/kernel/types.ts';
+import { LOCK_LIFETIME_MS } from '#simulator/pmxcfs/locks.ts';
 import { createCephWriteChecker } from './ceph-writes.ts';
 import { type Excuse, type Override, staleFilesExcuse } from './excuses.ts';
 import { type Breach, createInvariantChecker, isEvent } from './invariants.ts';

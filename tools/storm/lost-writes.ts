@@ -1,6 +1,6 @@
 /** Checks that a guest loses at most the acknowledged writes made since its disk was last replicated. */
-import type { ShellWorld } from '../../src/shell/types.ts';
-import type { SimEvent } from '../../src/simulator/kernel/types.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { SimEvent } from '#simulator/kernel/types.ts';
 import { type Breach, isEvent } from './invariants.ts';
 
 /**

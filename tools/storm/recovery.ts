@@ -2,15 +2,15 @@
  * The recovery phase of a storm (a randomised fault test): the administrator's commands after the hardware is
  * repaired, and the final health check.
  */
-import type { ShellWorld } from '../../src/shell/types.ts';
-import { healthChecks } from '../../src/simulator/ceph/health.ts';
-import { answeredSpans } from '../../src/simulator/guests/client-reach.ts';
-import { findGuest } from '../../src/simulator/guests/config.ts';
-import { readManagerStatus } from '../../src/simulator/ha/live/files.ts';
-import { resourcesOf } from '../../src/simulator/ha/live/resources.ts';
-import { isUnitActive } from '../../src/simulator/os/units.ts';
-import { isWritable, processGroupOf } from '../../src/simulator/pmxcfs/cluster-status.ts';
-import { poolByName } from '../../src/simulator/zfs/pool-state.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { healthChecks } from '#simulator/ceph/health.ts';
+import { answeredSpans } from '#simulator/guests/client-reach.ts';
+import { findGuest } from '#simulator/guests/config.ts';
+import { readManagerStatus } from '#simulator/ha/live/files.ts';
+import { resourcesOf } from '#simulator/ha/live/resources.ts';
+import { isUnitActive } from '#simulator/os/units.ts';
+import { isWritable, processGroupOf } from '#simulator/pmxcfs/cluster-status.ts';
+import { poolByName } from '#simulator/zfs/pool-state.ts';
 import { GUESTS, type StormCluster, VMID_WITH_DISK } from './cluster.ts';
 import { strayNodes } from './excuses.ts';
 import { UNITS, WITNESS } from './faults.ts';

@@ -1,5 +1,5 @@
 /** Generates the random schedule of faults, repairs and commands of a storm (a randomised fault test). */
-import type { Fault } from '../../src/simulator/hardware/types.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
 import { clusterOf, type DrawInt, type StormCluster, seededDraw } from './cluster.ts';
 import { type Command, drawCommand, drawOverride, fillPool, stopOsd } from './commands.ts';
 import { drawFaultWithRepair, drawReadErrors } from './faults.ts';

@@ -2,11 +2,11 @@
  * Runs one storm: a simulated hour of random faults and commands on a cluster with HA guests, with continuous
  * invariant checks.
  */
-import { shellSubsystems } from '../../src/shell/simulation.ts';
-import type { ShellWorld } from '../../src/shell/types.ts';
-import { RefusedFault } from '../../src/simulator/hardware/faults.ts';
-import type { Fault } from '../../src/simulator/hardware/types.ts';
-import { createEngine, type Engine } from '../../src/simulator/kernel/engine.ts';
+import { shellSubsystems } from '#shell/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { RefusedFault } from '#simulator/hardware/faults.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import { createEngine, type Engine } from '#simulator/kernel/engine.ts';
 import { clusterOf, type StormCluster, startWorld } from './cluster.ts';
 import { Judge, type StormVerdict } from './judge.ts';
 import { nodesWithOrphanedGuests, remainingProblems, repairCommands } from './recovery.ts';

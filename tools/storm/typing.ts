@@ -1,6 +1,6 @@
 /** Types commands into a simulated host's terminal. */
-import type { ShellWorld } from '../../src/shell/types.ts';
-import type { Engine } from '../../src/simulator/kernel/engine.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Engine } from '#simulator/kernel/engine.ts';
 
 /**
  * Logs in if necessary, and returns whether the host shows a prompt. It does not while it is off or a command is

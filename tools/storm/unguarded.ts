@@ -2,11 +2,11 @@
  * Detects nodes that run HA guests without a watchdog, and so would not be fenced before their guests start
  * elsewhere.
  */
-import type { ShellWorld } from '../../src/shell/types.ts';
-import { readManagerStatus } from '../../src/simulator/ha/live/files.ts';
-import type { SimEvent } from '../../src/simulator/kernel/types.ts';
-import { isWritable } from '../../src/simulator/pmxcfs/cluster-status.ts';
-import { isTokenLost } from '../../src/simulator/pmxcfs/token.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { readManagerStatus } from '#simulator/ha/live/files.ts';
+import type { SimEvent } from '#simulator/kernel/types.ts';
+import { isWritable } from '#simulator/pmxcfs/cluster-status.ts';
+import { isTokenLost } from '#simulator/pmxcfs/token.ts';
 import { type Breach, isEvent } from './invariants.ts';
 
 /**

@@ -1,7 +1,7 @@
 /** Parses durations such as `8 h`, `52,6 min`, `3 a` and `2 min 10 s`, and formats them with a no-break space. */
 
-import { unitSymbol } from '../../i18n/duration.ts';
-import { type Lang, LOCALES, noBreakSpace } from '../../i18n/language.ts';
+import { unitSymbol } from '#i18n/duration.ts';
+import { type Lang, LOCALES, noBreakSpace } from '#i18n/language.ts';
 import { accepted, type Checked, type Range } from '../issue.ts';
 import { type Digits, exact, formatNumber, significant } from './format-number.ts';
 import { chooseReading, quantityReadings } from './quantity.ts';

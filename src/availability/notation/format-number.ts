@@ -1,7 +1,7 @@
 /** Locale-aware number formatting. */
 
-import type { Lang } from '../../i18n/language.ts';
-import { LOCALES } from '../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
+import { LOCALES } from '#i18n/language.ts';
 
 /** The precision to format with. `exact` prints enough digits to parse back to the same number. */
 export type Digits =

@@ -3,7 +3,7 @@
  * nines.
  */
 
-import { type Lang, narrowNoBreakSpace } from '../../i18n/language.ts';
+import { type Lang, narrowNoBreakSpace } from '#i18n/language.ts';
 import { ninesOf, slideClassOf } from '../classes.ts';
 import { accepted, type Checked, type Range, rangeIssue, refused } from '../issue.ts';
 import { exact, formatNumber, upToDecimals } from './format-number.ts';

@@ -1,7 +1,7 @@
 /** Parses numbers, durations and sizes typed by the user: `ca. 53`, `3 nodes`, `5 h 59 min`, `2:30`, `24K`. */
 
-import { minuteClockText } from '../../i18n/duration.ts';
-import type { Lang } from '../../i18n/language.ts';
+import { minuteClockText } from '#i18n/duration.ts';
+import type { Lang } from '#i18n/language.ts';
 import { accepted, type Checked, type Range, rangeIssue, refused } from '../issue.ts';
 import { numberReadings } from './read-number.ts';
 import { unitNamed } from './time-unit.ts';

@@ -1,6 +1,6 @@
 /** Parses numbers as people type them: `99,99`, `99.99`, `1.234,5`, `1,234.5`, `26 280`, `1e-5`. */
 
-import { type Lang, separators, withoutSpaces } from '../../i18n/language.ts';
+import { type Lang, separators, withoutSpaces } from '#i18n/language.ts';
 import { accepted, type Checked, type Issue, type Range, rangeIssue, refused } from '../issue.ts';
 
 /**

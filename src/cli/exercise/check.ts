@@ -1,16 +1,16 @@
 /** Validates exercise files and runs their solutions in the simulator. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { type Problem, problemOf } from '../../course/exercise/problem.ts';
-import { playExercise } from '../../course/make-exercise/validate-file.ts';
-import { FALLBACK_LANGUAGE } from '../../i18n/language.ts';
+import { type Problem, problemOf } from '#course/exercise/problem.ts';
+import { playExercise } from '#course/make-exercise/validate-file.ts';
+import { FALLBACK_LANGUAGE } from '#i18n/language.ts';
 import {
   codeOf,
   compileSource,
   type ExerciseSource,
   MAIN_FILE,
   readExercise,
-} from '../../site/exercises/files.ts';
+} from '#site/exercises/files.ts';
 
 const DEPTH_MAX = 3;
 

@@ -2,16 +2,16 @@
 
 import { createReadStream } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { decodeText } from '../../course/files/decode-text.ts';
-import { FALLBACK_LANGUAGE, isLang, LANGUAGES } from '../../i18n/language.ts';
-import type { Assumptions } from '../../my-cluster/assumptions.ts';
-import { assumptionsSchema, defaultAssumptions } from '../../my-cluster/assumptions.ts';
-import { factsOf } from '../../my-cluster/facts.ts';
-import { LIMITS } from '../../my-cluster/limits.ts';
-import { parsePaste } from '../../my-cluster/parse/parse.ts';
-import { importCluster } from '../../my-cluster/resolve/resolve.ts';
-import { refusalText } from '../../my-cluster/sentences/input-text.ts';
-import { type ClusterTexts, myClusterTexts } from '../../my-cluster/sentences/texts.ts';
+import { decodeText } from '#course/files/decode-text.ts';
+import { FALLBACK_LANGUAGE, isLang, LANGUAGES } from '#i18n/language.ts';
+import type { Assumptions } from '#my-cluster/assumptions.ts';
+import { assumptionsSchema, defaultAssumptions } from '#my-cluster/assumptions.ts';
+import { factsOf } from '#my-cluster/facts.ts';
+import { LIMITS } from '#my-cluster/limits.ts';
+import { parsePaste } from '#my-cluster/parse/parse.ts';
+import { importCluster } from '#my-cluster/resolve/resolve.ts';
+import { refusalText } from '#my-cluster/sentences/input-text.ts';
+import { type ClusterTexts, myClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { readBytes } from '../read-bytes.ts';
 import { jsonLines } from './json.ts';
 import { reportLines } from './report.ts';

@@ -3,17 +3,17 @@
  * lists every running guest.
  */
 
-import type { Lang } from '../../i18n/language.ts';
-import type { Cluster } from '../../my-cluster/assumptions.ts';
-import type { Guest } from '../../my-cluster/inventory.ts';
-import { runningGuests } from '../../my-cluster/report/running.ts';
-import type { Outcome, Row } from '../../my-cluster/report/types.ts';
-import { assumedSentences } from '../../my-cluster/sentences/assumed-text.ts';
-import { neverChecked } from '../../my-cluster/sentences/never-checked.ts';
-import { assess, isoDay } from '../../my-cluster/sentences/report-text.ts';
-import { rowText } from '../../my-cluster/sentences/row-text.ts';
-import { myClusterTexts } from '../../my-cluster/sentences/texts.ts';
-import { withAssumedStorage } from '../../my-cluster/simulated-copy/guests.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { Cluster } from '#my-cluster/assumptions.ts';
+import type { Guest } from '#my-cluster/inventory.ts';
+import { runningGuests } from '#my-cluster/report/running.ts';
+import type { Outcome, Row } from '#my-cluster/report/types.ts';
+import { assumedSentences } from '#my-cluster/sentences/assumed-text.ts';
+import { neverChecked } from '#my-cluster/sentences/never-checked.ts';
+import { assess, isoDay } from '#my-cluster/sentences/report-text.ts';
+import { rowText } from '#my-cluster/sentences/row-text.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
+import { withAssumedStorage } from '#my-cluster/simulated-copy/guests.ts';
 import { simulateRows } from './simulate.ts';
 import { sitePath } from './site-path.ts';
 

@@ -1,12 +1,12 @@
 /** Formats the failure report of `quorate inspect` as plain text, with the same sentences as the "My cluster" page. */
 
-import type { Lang } from '../../i18n/language.ts';
-import type { Cluster } from '../../my-cluster/assumptions.ts';
-import type { Paste } from '../../my-cluster/parse/paste.ts';
-import { assumedSentences } from '../../my-cluster/sentences/assumed-text.ts';
-import { poolText, rangeText } from '../../my-cluster/sentences/input-text.ts';
-import { guestLabel, guestSummary } from '../../my-cluster/sentences/names.ts';
-import { neverChecked } from '../../my-cluster/sentences/never-checked.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { Cluster } from '#my-cluster/assumptions.ts';
+import type { Paste } from '#my-cluster/parse/paste.ts';
+import { assumedSentences } from '#my-cluster/sentences/assumed-text.ts';
+import { poolText, rangeText } from '#my-cluster/sentences/input-text.ts';
+import { guestLabel, guestSummary } from '#my-cluster/sentences/names.ts';
+import { neverChecked } from '#my-cluster/sentences/never-checked.ts';
 import {
   assess,
   commandBlocks,
@@ -16,9 +16,9 @@ import {
   type TableRow,
   tableOf,
   titleText,
-} from '../../my-cluster/sentences/report-text.ts';
-import { type ClusterTexts, myClusterTexts } from '../../my-cluster/sentences/texts.ts';
-import { withAssumedStorage } from '../../my-cluster/simulated-copy/guests.ts';
+} from '#my-cluster/sentences/report-text.ts';
+import { type ClusterTexts, myClusterTexts } from '#my-cluster/sentences/texts.ts';
+import { withAssumedStorage } from '#my-cluster/simulated-copy/guests.ts';
 import { simulateRows } from './simulate.ts';
 import { sitePath } from './site-path.ts';
 

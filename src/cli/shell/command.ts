@@ -4,8 +4,8 @@
  */
 
 import { parseArgs } from 'node:util';
-import type { Start } from '../../course/start/start.ts';
-import { startSimulation } from '../../shell/simulation.ts';
+import type { Start } from '#course/start/start.ts';
+import { startSimulation } from '#shell/simulation.ts';
 import { runInteractiveShell } from './interactive.ts';
 import { playScript, readScript } from './script.ts';
 

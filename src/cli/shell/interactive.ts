@@ -4,10 +4,10 @@
  */
 import { createInterface } from 'node:readline';
 import { PassThrough } from 'node:stream';
-import { applyDirective, ensureSession, parseDirective } from '../../course/script/directives.ts';
-import { completeLine } from '../../shell/lineeditor/completion.ts';
-import type { ShellWorld } from '../../shell/types.ts';
-import type { Simulation } from '../../simulator/kernel/simulation.ts';
+import { applyDirective, ensureSession, parseDirective } from '#course/script/directives.ts';
+import { completeLine } from '#shell/lineeditor/completion.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
 
 const TICK_MS = 50;
 

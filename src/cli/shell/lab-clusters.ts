@@ -3,8 +3,8 @@
  * module with the computed value.
  */
 
-import type { Start } from '../../course/start/start.ts';
-import { CATALOG, loadExercise } from '../../site/exercises/index.ts';
+import type { Start } from '#course/start/start.ts';
+import { CATALOG, loadExercise } from '#site/exercises/index.ts';
 
 /** Maps the folder name of each lab and of the demo to its cluster, or to null for a pen-and-paper lab. */
 export const LAB_CLUSTERS: Readonly<Record<string, Start['cluster'] | null>> = Object.fromEntries(

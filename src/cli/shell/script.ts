@@ -1,11 +1,11 @@
 /** Plays a script and prints a transcript: for authors and tests. */
 
 import { createReadStream } from 'node:fs';
-import { decodeText, NOT_TEXT } from '../../course/files/decode-text.ts';
-import { playLine } from '../../course/script/play.ts';
-import { parseTranscript, ScriptError, type ScriptLine } from '../../course/script/script.ts';
-import type { ShellWorld } from '../../shell/types.ts';
-import type { Simulation } from '../../simulator/kernel/simulation.ts';
+import { decodeText, NOT_TEXT } from '#course/files/decode-text.ts';
+import { playLine } from '#course/script/play.ts';
+import { parseTranscript, ScriptError, type ScriptLine } from '#course/script/script.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
 import { readBytes } from '../read-bytes.ts';
 
 const MAX_SCRIPT_MB = 5;

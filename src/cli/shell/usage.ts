@@ -1,4 +1,4 @@
-import type { PresetName } from '../../simulator/scenarios/presets.ts';
+import type { PresetName } from '#simulator/scenarios/presets.ts';
 
 export const SHELL_USAGE = '[--scenario NAME] [--lab NAME] [--script FILE] [--seed N]';
 

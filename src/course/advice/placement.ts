@@ -1,5 +1,5 @@
 /** The placement test: which questions it asks, and what its answers let a learner skip. */
-import { textSeed } from '../../simulator/kernel/random.ts';
+import { textSeed } from '#simulator/kernel/random.ts';
 import type { PlacementResult, Score } from '../progress/sections.ts';
 import { type Answer, isRightAnswer, isSkipped } from '../quiz/grade.ts';
 import { idOfKey } from '../quiz/key.ts';

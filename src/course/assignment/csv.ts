@@ -1,5 +1,5 @@
 /** Writes a table as CSV, escaped so that a spreadsheet does not turn text cells into formulas, numbers or dates. */
-import { LANGUAGES, type Lang, separators } from '../../i18n/language.ts';
+import { LANGUAGES, type Lang, separators } from '#i18n/language.ts';
 
 export type CsvCell = string | number | Date | undefined;
 

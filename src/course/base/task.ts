@@ -1,7 +1,7 @@
 /** Generator-based tasks for long computations. The caller decides whether a task runs at once or in time slices. */
-import { NotLoaded } from '../../simulator/kernel/not-loaded.ts';
+import { NotLoaded } from '#simulator/kernel/not-loaded.ts';
 
-export { runSync } from '../../simulator/kernel/run-sync.ts';
+export { runSync } from '#simulator/kernel/run-sync.ts';
 
 /** Yields its progress (0 to 1) wherever it may be paused, or a promise that must settle before it continues. */
 export type Task<T> = Generator<number | Promise<unknown>, T, void>;

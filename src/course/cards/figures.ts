@@ -1,8 +1,8 @@
 /** The values of the placeholders in `content/cards.yaml`. */
-import { downtimeIn } from '../../availability/downtime.ts';
-import { CLIENT_TIMEOUT_MS, DEVICE_TIMEOUT_MS } from '../../simulator/ha/live/watchdog.ts';
-import { LOCK_LIFETIME_S } from '../../simulator/ha/types.ts';
-import { majorityOf } from '../../simulator/quorum/votequorum.ts';
+import { downtimeIn } from '#availability/downtime.ts';
+import { CLIENT_TIMEOUT_MS, DEVICE_TIMEOUT_MS } from '#simulator/ha/live/watchdog.ts';
+import { LOCK_LIFETIME_S } from '#simulator/ha/types.ts';
+import { majorityOf } from '#simulator/quorum/votequorum.ts';
 import { PLANNED_FAILOVER_MINUTES } from '../models/cluster/failover-seconds.ts';
 
 const yearly = (unavailability: number, perHour: number) =>

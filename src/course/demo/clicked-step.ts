@@ -1,6 +1,6 @@
 /** Plays a demo step in the web interface. Import this module lazily: it pulls in all dialogs. */
-import { latestRequest } from '../../shell/requests.ts';
-import type { ShellWorld } from '../../shell/types.ts';
+import { latestRequest } from '#shell/requests.ts';
+import type { ShellWorld } from '#shell/types.ts';
 import type { Step } from '../exercise/exercise.ts';
 import type { RunOptions } from '../script/run.ts';
 import type { ScriptLine } from '../script/script.ts';

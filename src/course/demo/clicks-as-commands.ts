@@ -1,7 +1,7 @@
 /** Rewrites a run's clicks as the commands that they stand for, so that a demo can play them in either form. */
-import type { ShellWorld } from '../../shell/types.ts';
-import type { JournalEntry, Simulation } from '../../simulator/kernel/simulation.ts';
-import type { Input } from '../../simulator/kernel/types.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { JournalEntry, Simulation } from '#simulator/kernel/simulation.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import type { Task } from '../base/task.ts';
 
 /** Time slices: short while a clicked command may prompt for input, longer otherwise. */

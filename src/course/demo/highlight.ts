@@ -2,7 +2,7 @@
  * Selects and matches the output line that a recorded demo step highlights. The line is stored as text, never as a
  * pattern.
  */
-import type { OutputChunk } from '../../shell/types.ts';
+import type { OutputChunk } from '#shell/types.ts';
 
 export const HIGHLIGHT_LENGTH_MAX = 200;
 

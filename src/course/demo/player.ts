@@ -3,7 +3,7 @@
  * and the DOM.
  */
 
-import '../../simulator/transfer-rules.ts';
+import '#simulator/transfer-rules.ts';
 import type { Step } from '../exercise/exercise.ts';
 import { resetSession } from '../script/reset-session.ts';
 import type { ScriptFailure } from '../script/run.ts';

@@ -2,8 +2,8 @@
  * A snapshot of a demo's run at the start of a step. Like a packed World, its text is a cache valid only for the
  * build that wrote it.
  */
-import type { ShellWorld } from '../../shell/types.ts';
-import type { JournalEntry } from '../../simulator/kernel/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { JournalEntry } from '#simulator/kernel/simulation.ts';
 import { packWorld, unpackWorld } from '../start/packed-world.ts';
 import type { StepMark } from './player.ts';
 

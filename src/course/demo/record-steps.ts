@@ -1,7 +1,7 @@
 /** Turns a run into steps, one for each command, click and fault. A demo plays them; an exercise writes them as scripts. */
-import type { SessionState, ShellWorld } from '../../shell/types.ts';
-import { cloneWorld, type JournalEntry, type Simulation } from '../../simulator/kernel/simulation.ts';
-import { isMilestone } from '../../simulator/story/milestones.ts';
+import type { SessionState, ShellWorld } from '#shell/types.ts';
+import { cloneWorld, type JournalEntry, type Simulation } from '#simulator/kernel/simulation.ts';
+import { isMilestone } from '#simulator/story/milestones.ts';
 import type { Task } from '../base/task.ts';
 import { clicksAsCommands, isAtPrompt, type RecordedRun } from './clicks-as-commands.ts';
 import { POLL_MS } from './player.ts';

@@ -1,10 +1,10 @@
 /** The state that a recorded step must reproduce in addition to power, quorum and running guests. */
-import type { OutputChunk, ShellWorld } from '../../shell/types.ts';
-import { isAnswering } from '../../simulator/guests/heartbeat.ts';
-import { haStatus } from '../../simulator/ha/live/status.ts';
-import { quorumView } from '../../simulator/quorum/views.ts';
-import { localJobs } from '../../simulator/replication/due.ts';
-import { isEventOfType } from '../../simulator/story/event-steps.ts';
+import type { OutputChunk, ShellWorld } from '#shell/types.ts';
+import { isAnswering } from '#simulator/guests/heartbeat.ts';
+import { haStatus } from '#simulator/ha/live/status.ts';
+import { quorumView } from '#simulator/quorum/views.ts';
+import { localJobs } from '#simulator/replication/due.ts';
+import { isEventOfType } from '#simulator/story/event-steps.ts';
 import { fingerprintOf } from '../base/fingerprint.ts';
 
 /** Ceph's health, and whether each pool's latest scrub or resilver has ended. */

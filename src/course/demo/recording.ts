@@ -1,8 +1,8 @@
 /** A demo that a presenter has recorded, as plain data, and the steps that play it. */
 import * as z from 'zod/mini';
-import { keySchema, lineSchema, requestSchema, typeSchema } from '../../shell/session/inputs.ts';
-import { faultSchema } from '../../simulator/hardware/faults.ts';
-import { inputName } from '../../simulator/kernel/input-name.ts';
+import { keySchema, lineSchema, requestSchema, typeSchema } from '#shell/session/inputs.ts';
+import { faultSchema } from '#simulator/hardware/faults.ts';
+import { inputName } from '#simulator/kernel/input-name.ts';
 import type { Step } from '../exercise/exercise.ts';
 import type { ScriptLine } from '../script/script.ts';
 import { HIGHLIGHT_LENGTH_MAX, highlightPattern } from './highlight.ts';

@@ -1,8 +1,8 @@
 /** Replays a recorded demo and finds the steps whose outcome differs from the recording. */
-import { isRequestSession } from '../../shell/requests.ts';
-import type { ShellWorld } from '../../shell/types.ts';
-import type { Simulation } from '../../simulator/kernel/simulation.ts';
-import { isEventOfType } from '../../simulator/story/event-steps.ts';
+import { isRequestSession } from '#shell/requests.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
+import { isEventOfType } from '#simulator/story/event-steps.ts';
 import { fingerprintOf } from '../base/fingerprint.ts';
 import type { Task } from '../base/task.ts';
 import { hostStates } from '../run/outcome.ts';

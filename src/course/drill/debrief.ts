@@ -1,8 +1,8 @@
 /** The debrief of a drill: the judge's verdict, what is left to do, downtime, data loss and the clues that were found. */
-import { shellDefinition } from '../../shell/on-demand.ts';
-import '../../simulator/all-rules.ts';
-import { memoizeWeakly } from '../../simulator/kernel/memoize.ts';
-import { importedPools } from '../../simulator/zfs/pool-state.ts';
+import { shellDefinition } from '#shell/on-demand.ts';
+import '#simulator/all-rules.ts';
+import { memoizeWeakly } from '#simulator/kernel/memoize.ts';
+import { importedPools } from '#simulator/zfs/pool-state.ts';
 import { runSync } from '../base/task.ts';
 import type { Goal, World } from '../exercise/exercise.ts';
 import { isDiskLost } from '../exercise/facts/guest-data.ts';

@@ -1,6 +1,6 @@
 /** Validates a ticket by playing every variant as written, and reports the problems that a learner would run into. */
-import type { ShellWorld } from '../../shell/types.ts';
-import type { Simulation } from '../../simulator/kernel/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
 import { solve } from '../exercise/dry-run.ts';
 import { checksOf } from '../exercise/lint.ts';
 import { ticketChecks } from '../exercise/lint-ticket.ts';

@@ -1,5 +1,5 @@
 /** Turns a ticket, a cause and a seed into the exercise that is played. */
-import { drawInt } from '../../simulator/kernel/random.ts';
+import { drawInt } from '#simulator/kernel/random.ts';
 import { isObject } from '../base/json.ts';
 import { bindExercise, bindGoals, conditionFinder, fillStrings, scopeOf } from '../exercise/bind.ts';
 import type { CompiledExercise } from '../exercise/compile.ts';

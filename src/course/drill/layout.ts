@@ -1,8 +1,8 @@
 /** Turns a layout, a setup and a seed into the Start of a drill. Stored attempts restart if the result changes. */
 
-import { fillShellText } from '../../i18n/placeholders.ts';
-import type { ClusterSpec, HostSpec } from '../../simulator/scenario.ts';
-import { LAB, labCluster, labNode, QDEVICE_VERSION } from '../../simulator/scenarios/lab-world.ts';
+import { fillShellText } from '#i18n/placeholders.ts';
+import type { ClusterSpec, HostSpec } from '#simulator/scenario.ts';
+import { LAB, labCluster, labNode, QDEVICE_VERSION } from '#simulator/scenarios/lab-world.ts';
 import type { Layout, NodeRole } from '../exercise/drill-schema.ts';
 import { type Names, namesOf } from '../exercise/ticket-names.ts';
 import { standardHarmChecks, type WrittenHarm } from '../judge/standard-harms.ts';

@@ -1,6 +1,6 @@
 /** The technician's jobs that a recorded drill offers in addition to the standard ones for power, cables and disks. */
-import type { Fault } from '../../simulator/hardware/types.ts';
-import type { ClusterSpec } from '../../simulator/scenario.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import type { ClusterSpec } from '#simulator/scenario.ts';
 import type { Exercise } from '../exercise/exercise.ts';
 import { formatFault } from '../script/directives.ts';
 import { JOBS } from './remote-hands.ts';

@@ -1,6 +1,6 @@
 /** Jobs for the technician in the server room: the only way to touch hardware in a drill. */
-import type { ShellWorld } from '../../shell/types.ts';
-import type { Fault } from '../../simulator/hardware/types.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
 import type { Incident } from './incident.ts';
 
 /** The duration of each job, which makes trying everything cost downtime. */

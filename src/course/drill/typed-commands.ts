@@ -1,7 +1,7 @@
 /** The command lines that were typed or clicked, each with the programs that it ran and with its own output. */
-import { parse } from '../../shell/language/parser.ts';
-import { isRequestSession } from '../../shell/requests.ts';
-import { isEventOfType } from '../../simulator/story/event-steps.ts';
+import { parse } from '#shell/language/parser.ts';
+import { isRequestSession } from '#shell/requests.ts';
+import { isEventOfType } from '#simulator/story/event-steps.ts';
 import type { World } from '../exercise/exercise.ts';
 
 export interface ProgramCall {

@@ -1,5 +1,5 @@
 /** Draws the questions of an exam from the bank. */
-import { textSeed } from '../../simulator/kernel/random.ts';
+import { textSeed } from '#simulator/kernel/random.ts';
 import { idOfKey } from '../quiz/key.ts';
 import { type BankQuestion, instantiate } from '../quiz/local-bank.ts';
 import { shuffledIndexes } from '../quiz/shuffle.ts';

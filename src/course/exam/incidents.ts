@@ -1,5 +1,5 @@
 /** Draws the troubleshooting incidents of the exam's practical part, and tracks them from start to result. */
-import { textSeed } from '../../simulator/kernel/random.ts';
+import { textSeed } from '#simulator/kernel/random.ts';
 import type { TicketEntry } from '../drill/tickets.ts';
 import { drillHelp } from '../progress/drills.ts';
 import { readEntry, type SavedProgress } from '../progress/saved-progress.ts';

@@ -2,7 +2,7 @@
  * Defines the exam's practical part: its tasks, their seeded values and the pass rules. It does not depend on the
  * simulator.
  */
-import { textSeed } from '../../simulator/kernel/random.ts';
+import { textSeed } from '#simulator/kernel/random.ts';
 import type { FailoverTimes } from '../exercise/facts/failovers.ts';
 import type { Measurement } from '../progress/sections.ts';
 import type { Start } from '../start/start.ts';

@@ -2,8 +2,8 @@
  * Converts a question from an exercise file to the question bank's shape, so that it is asked and graded in the same
  * way.
  */
-import type { Lang } from '../../i18n/language.ts';
-import { fillShellText } from '../../i18n/placeholders.ts';
+import type { Lang } from '#i18n/language.ts';
+import { fillShellText } from '#i18n/placeholders.ts';
 import type { LocalQuestion } from '../quiz/local-question.ts';
 import { predicateOf, readCheck } from './check.ts';
 import type { ComputedAnswer, ExerciseCode, Prediction, Question, World } from './exercise.ts';

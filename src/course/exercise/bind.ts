@@ -1,8 +1,8 @@
 /** Makes a compiled exercise playable: fills its placeholders, parses its scripts and connects its checks. */
 
-import { fillShellText } from '../../i18n/placeholders.ts';
-import { memoize } from '../../simulator/kernel/memoize.ts';
-import type { Input } from '../../simulator/kernel/types.ts';
+import { fillShellText } from '#i18n/placeholders.ts';
+import { memoize } from '#simulator/kernel/memoize.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import { isObject } from '../base/json.ts';
 import { withLazyFields } from '../base/lazy-fields.ts';
 import { formatFault, parseFault, parseSpan } from '../script/directives.ts';

@@ -1,5 +1,5 @@
 /** Compiles a validated exercise file to the plain data that a page needs, in one language. */
-import { inLanguage, type Lang } from '../../i18n/language.ts';
+import { inLanguage, type Lang } from '#i18n/language.ts';
 import { isObject } from '../base/json.ts';
 import { HARM_CHECKS } from './checks/harms.ts';
 import type { ExerciseFile } from './schema.ts';

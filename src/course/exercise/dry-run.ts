@@ -1,8 +1,8 @@
 /** Validates an exercise by playing it as written, and reports the problems that a learner would run into. */
-import { shellDefinition } from '../../shell/simulation.ts';
-import type { ShellWorld } from '../../shell/types.ts';
-import { clusterGuests } from '../../simulator/guests/config.ts';
-import type { Simulation } from '../../simulator/kernel/simulation.ts';
+import { shellDefinition } from '#shell/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { clusterGuests } from '#simulator/guests/config.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
 import { runAsync } from '../base/task.ts';
 import type { LocalQuestion } from '../quiz/local-question.ts';
 import { describeFailure, runAtOnce } from '../script/run.ts';

@@ -1,8 +1,8 @@
 /** The runtime form of an exercise: in one language, with its scripts parsed and its checks ready to run. */
-import type { Lang } from '../../i18n/language.ts';
-import type { ShellWorld } from '../../shell/types.ts';
-import type { Fault } from '../../simulator/hardware/types.ts';
-import type { Input } from '../../simulator/kernel/types.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import type { LocalQuestion } from '../quiz/local-question.ts';
 import type { Condition, ScriptLine } from '../script/script.ts';
 import type { Start } from '../start/start.ts';

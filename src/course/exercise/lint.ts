@@ -2,7 +2,7 @@
  * Lints an exercise file for problems that the schema cannot detect: missing or unused texts, and inconsistent
  * fields.
  */
-import { FALLBACK_LANGUAGE } from '../../i18n/language.ts';
+import { FALLBACK_LANGUAGE } from '#i18n/language.ts';
 import { leavesOf, readCheck, type WrittenCheck } from './check.ts';
 import { textsIn } from './compile.ts';
 import { lintTicket, ticketChecks } from './lint-ticket.ts';

@@ -1,9 +1,9 @@
 /** Finds hosts, guests, pools and units that an exercise names but that never exist when it is played. */
 
-import { fillShellText } from '../../i18n/placeholders.ts';
-import { validateHardwareFault } from '../../simulator/hardware/faults.ts';
-import type { Fault } from '../../simulator/hardware/types.ts';
-import { unitDefinition, unitName } from '../../simulator/os/unit-table.ts';
+import { fillShellText } from '#i18n/placeholders.ts';
+import { validateHardwareFault } from '#simulator/hardware/faults.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import { unitDefinition, unitName } from '#simulator/os/unit-table.ts';
 import type { ScriptLine } from '../script/script.ts';
 import { leavesOf, readCheck, type WrittenCheck } from './check.ts';
 import { kindOf, listOf, vmidOf } from './checks/define.ts';

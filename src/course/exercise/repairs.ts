@@ -3,8 +3,8 @@
  * with the step's button, and that must be undone too.
  */
 
-import type { Fault } from '../../simulator/hardware/types.ts';
-import type { Input } from '../../simulator/kernel/types.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import { formatFault } from '../script/directives.ts';
 import type { Exercise } from './exercise.ts';
 

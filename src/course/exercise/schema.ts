@@ -1,7 +1,7 @@
 /** The exercise format. `docs/authoring/exercises.md` describes it, and `npm run exercise -- schema` derives the JSON Schema. */
 
 import * as z from 'zod/mini';
-import { RELEASE_NAMES, RELEASES } from '../../simulator/scenarios/releases.ts';
+import { RELEASE_NAMES, RELEASES } from '#simulator/scenarios/releases.ts';
 import { answerUnits } from '../quiz/unit.ts';
 import { startSchema } from '../start/schema.ts';
 import { drillFields } from './drill-schema.ts';

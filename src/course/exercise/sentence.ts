@@ -1,8 +1,8 @@
 /** Puts checks and faults into words, from the templates in `content/i18n/checks.<lang>.json`. */
-import type { Lang } from '../../i18n/language.ts';
-import { formatList } from '../../i18n/list.ts';
-import { fillPlaceholders } from '../../i18n/placeholders.ts';
-import type { Fault } from '../../simulator/hardware/types.ts';
+import type { Lang } from '#i18n/language.ts';
+import { formatList } from '#i18n/list.ts';
+import { fillPlaceholders } from '#i18n/placeholders.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
 import type { Check, NamedCheck } from './check.ts';
 import { type ArgumentKind, kindOf, listOf, vmidOf } from './checks/define.ts';
 

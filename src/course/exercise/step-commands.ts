@@ -1,7 +1,7 @@
 /** Compares what a learner typed, or what a text quotes, with the commands of a step's solution. */
-import { nearNames } from '../../shell/near-names.ts';
-import type { ShellWorld } from '../../shell/types.ts';
-import type { Input } from '../../simulator/kernel/types.ts';
+import { nearNames } from '#shell/near-names.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import { type Command, commandsOf } from '../script/script.ts';
 import type { Step } from './exercise.ts';
 

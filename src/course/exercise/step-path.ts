@@ -1,5 +1,5 @@
 /** Turns a lab step's solution into the moves that perform its task, by clicking or by typing. */
-import type { ShellWorld } from '../../shell/types.ts';
+import type { ShellWorld } from '#shell/types.ts';
 import { isChange } from '../web-interface/open-moves.ts';
 import { type ClickPathMove, clickPath } from '../web-interface/path.ts';
 import type { Step } from './exercise.ts';

@@ -1,4 +1,4 @@
-import { editDistance } from '../../shell/near-names.ts';
+import { editDistance } from '#shell/near-names.ts';
 
 const LENGTH_MAX = 64;
 

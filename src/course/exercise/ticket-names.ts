@@ -2,7 +2,7 @@
  * Generates a drill's names and IP addresses from a seed. Changing the lists or the names of the random streams
  * breaks existing links.
  */
-import { drawInt } from '../../simulator/kernel/random.ts';
+import { drawInt } from '#simulator/kernel/random.ts';
 
 const NODE_NAMES = [
   ['pve1', 'pve2', 'pve3'],

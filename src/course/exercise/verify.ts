@@ -1,6 +1,6 @@
 /** Checks saved progress against a replay of its run: a step only counts if its goals are reached there. */
-import type { ShellWorld } from '../../shell/types.ts';
-import type { Simulation } from '../../simulator/kernel/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
 import type { Task } from '../base/task.ts';
 import type { SavedRun } from '../run/saved-run.ts';
 import { commandsOf } from '../script/script.ts';

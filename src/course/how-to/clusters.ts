@@ -1,9 +1,9 @@
 /** Builds the healthy cluster that a variant of a guide begins with. */
-import { specOf } from '../../shell/on-demand.ts';
-import type { ShellWorld } from '../../shell/types.ts';
-import type { Simulation } from '../../simulator/kernel/simulation.ts';
-import type { ClusterSpec } from '../../simulator/scenario.ts';
-import { labNode } from '../../simulator/scenarios/lab-world.ts';
+import { specOf } from '#shell/on-demand.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
+import type { ClusterSpec } from '#simulator/scenario.ts';
+import { labNode } from '#simulator/scenarios/lab-world.ts';
 import type { World } from '../exercise/exercise.ts';
 import { runFrom } from '../judge/baseline.ts';
 import { scriptEntries } from '../script/script.ts';

@@ -1,6 +1,6 @@
 /** The fields that make a lab the script of a how-to guide. `docs/authoring/how-to.md` describes them. */
 import * as z from 'zod/mini';
-import { LANGUAGES } from '../../i18n/language.ts';
+import { LANGUAGES } from '#i18n/language.ts';
 import { variant as drillVariant, layout } from '../exercise/drill-schema.ts';
 import { exerciseSchema, step } from '../exercise/schema.ts';
 import { fields, id, listById, script } from '../exercise/schema-parts.ts';

@@ -1,6 +1,6 @@
 /** Plays a guide's scripts and checks on a simulation, and throws when one of them fails. */
-import type { ShellWorld } from '../../shell/types.ts';
-import type { Simulation } from '../../simulator/kernel/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
 import { bindGoals, conditionFinder } from '../exercise/bind.ts';
 import type { ExerciseCode, Goal } from '../exercise/exercise.ts';
 import type { StepFile } from '../exercise/schema.ts';

@@ -1,6 +1,6 @@
 /** A guide's exercise is written with placeholders. Filled with the example's names, it is an ordinary lab. */
-import { fillShellText, ownValue } from '../../i18n/placeholders.ts';
-import { memoize } from '../../simulator/kernel/memoize.ts';
+import { fillShellText, ownValue } from '#i18n/placeholders.ts';
+import { memoize } from '#simulator/kernel/memoize.ts';
 import { isObject } from '../base/json.ts';
 import type { Problem } from '../exercise/problem.ts';
 import type { ExerciseFile } from '../exercise/schema.ts';

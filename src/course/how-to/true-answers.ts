@@ -1,9 +1,9 @@
 /** Answers a guide's questions as someone who knows the simulated cluster would. */
-import { resourcesOf } from '../../simulator/ha/live/resources.ts';
-import { parseCorosyncConfig } from '../../simulator/quorum/config.ts';
-import { CONFIG_PATH } from '../../simulator/quorum/config-check.ts';
-import type { CorosyncConfig } from '../../simulator/quorum/config-types.ts';
-import { corosyncConfig } from '../../simulator/quorum/views.ts';
+import { resourcesOf } from '#simulator/ha/live/resources.ts';
+import { parseCorosyncConfig } from '#simulator/quorum/config.ts';
+import { CONFIG_PATH } from '#simulator/quorum/config-check.ts';
+import type { CorosyncConfig } from '#simulator/quorum/config-types.ts';
+import { corosyncConfig } from '#simulator/quorum/views.ts';
 import type { World } from '../exercise/exercise.ts';
 import { isQuorate } from '../exercise/facts/cluster.ts';
 import { nodesOf } from '../exercise/facts/since-start.ts';

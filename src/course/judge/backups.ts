@@ -1,12 +1,12 @@
 /** Detects, for grading an exercise, that the learner has destroyed a needed backup. Such damage is called a harm. */
-import { fillPlaceholders } from '../../i18n/placeholders.ts';
-import { readBackup } from '../../simulator/guests/backup.ts';
-import { normalise, parentOf } from '../../simulator/os/files/paths.ts';
-import { storagesOf } from '../../simulator/storage/config.ts';
-import { filesBelow } from '../../simulator/storage/directory/files.ts';
-import { volumesOf } from '../../simulator/storage/volumes.ts';
-import { isEventOfType } from '../../simulator/story/event-steps.ts';
-import { parseUpid, taskLogPath } from '../../simulator/tasks/upid.ts';
+import { fillPlaceholders } from '#i18n/placeholders.ts';
+import { readBackup } from '#simulator/guests/backup.ts';
+import { normalise, parentOf } from '#simulator/os/files/paths.ts';
+import { storagesOf } from '#simulator/storage/config.ts';
+import { filesBelow } from '#simulator/storage/directory/files.ts';
+import { volumesOf } from '#simulator/storage/volumes.ts';
+import { isEventOfType } from '#simulator/story/event-steps.ts';
+import { parseUpid, taskLogPath } from '#simulator/tasks/upid.ts';
 import { fileContent } from '../exercise/checks/hosts.ts';
 import type { World } from '../exercise/exercise.ts';
 import { eventsSinceStart, nodesOf, takeoverMs } from '../exercise/facts/since-start.ts';

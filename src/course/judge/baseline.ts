@@ -1,8 +1,8 @@
 /** The baseline for judging work on an exercise: its start, and the states that its sample solution leads to. */
-import { definitionOf } from '../../shell/on-demand.ts';
-import '../../simulator/all-rules.ts';
-import type { ShellWorld } from '../../shell/types.ts';
-import { type JournalEntry, Simulation } from '../../simulator/kernel/simulation.ts';
+import { definitionOf } from '#shell/on-demand.ts';
+import '#simulator/all-rules.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { type JournalEntry, Simulation } from '#simulator/kernel/simulation.ts';
 import type { Task } from '../base/task.ts';
 import type { Step, World } from '../exercise/exercise.ts';
 import { playSetup } from '../exercise/play.ts';

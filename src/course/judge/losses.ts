@@ -1,15 +1,15 @@
 /** Defines the loss of each guest, disk and file that the cluster had at the start as a possible harm. */
 
-import { fillPlaceholders } from '../../i18n/placeholders.ts';
-import { dataBytes } from '../../simulator/guests/backup.ts';
-import { clusterGuests } from '../../simulator/guests/config.ts';
-import { filesOfDisk } from '../../simulator/guests/container-disk.ts';
-import { attachedDisks, systemVolume } from '../../simulator/guests/disks.ts';
-import { isAnswering } from '../../simulator/guests/heartbeat.ts';
-import { memoizeWeakly } from '../../simulator/kernel/memoize.ts';
-import { DATA_FILE } from '../../simulator/os/guest-workload.ts';
-import { lastWriteMs } from '../../simulator/storage/guest-writes.ts';
-import { findVolume } from '../../simulator/storage/volumes.ts';
+import { fillPlaceholders } from '#i18n/placeholders.ts';
+import { dataBytes } from '#simulator/guests/backup.ts';
+import { clusterGuests } from '#simulator/guests/config.ts';
+import { filesOfDisk } from '#simulator/guests/container-disk.ts';
+import { attachedDisks, systemVolume } from '#simulator/guests/disks.ts';
+import { isAnswering } from '#simulator/guests/heartbeat.ts';
+import { memoizeWeakly } from '#simulator/kernel/memoize.ts';
+import { DATA_FILE } from '#simulator/os/guest-workload.ts';
+import { lastWriteMs } from '#simulator/storage/guest-writes.ts';
+import { findVolume } from '#simulator/storage/volumes.ts';
 import { vmidOf } from '../exercise/checks/define.ts';
 import type { World } from '../exercise/exercise.ts';
 import { copiesOf, holdsData, isUnique } from '../exercise/facts/file-data.ts';

@@ -3,16 +3,16 @@
  * work. `removals.ts` compares these lists before and after a learner's work, and reports a missing part as a harm:
  * damage that counts against the learner when an exercise is graded.
  */
-import { GROUPS, RESOURCES, RULES } from '../../simulator/ha/live/files.ts';
-import { readResources } from '../../simulator/ha/live/resources.ts';
-import { readGroups, readRules } from '../../simulator/ha/rules/parse.ts';
-import { entryAt } from '../../simulator/pmxcfs/database.ts';
-import { guestsOf } from '../../simulator/pmxcfs/guests.ts';
-import { readSections } from '../../simulator/pmxcfs/section-config.ts';
-import { parseCorosyncConfig } from '../../simulator/quorum/config.ts';
-import { storedJobsOf } from '../../simulator/replication/jobs.ts';
-import { STORAGE_CFG, storageSections } from '../../simulator/storage/config.ts';
-import { liveTopLevels } from '../../simulator/zfs/vdev/tree.ts';
+import { GROUPS, RESOURCES, RULES } from '#simulator/ha/live/files.ts';
+import { readResources } from '#simulator/ha/live/resources.ts';
+import { readGroups, readRules } from '#simulator/ha/rules/parse.ts';
+import { entryAt } from '#simulator/pmxcfs/database.ts';
+import { guestsOf } from '#simulator/pmxcfs/guests.ts';
+import { readSections } from '#simulator/pmxcfs/section-config.ts';
+import { parseCorosyncConfig } from '#simulator/quorum/config.ts';
+import { storedJobsOf } from '#simulator/replication/jobs.ts';
+import { STORAGE_CFG, storageSections } from '#simulator/storage/config.ts';
+import { liveTopLevels } from '#simulator/zfs/vdev/tree.ts';
 import type { World } from '../exercise/exercise.ts';
 import { isQuorate } from '../exercise/facts/cluster.ts';
 import { nodesOf } from '../exercise/facts/since-start.ts';

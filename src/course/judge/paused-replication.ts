@@ -2,8 +2,8 @@
  * A replication job that is disabled to protect its target is no harm. After a failover, its next run would overwrite
  * the data that only the failed node has, so the guides say to disable it.
  */
-import { HEARTBEAT_INTERVAL_MS } from '../../simulator/os/guest-workload.ts';
-import { localJobs } from '../../simulator/replication/due.ts';
+import { HEARTBEAT_INTERVAL_MS } from '#simulator/os/guest-workload.ts';
+import { localJobs } from '#simulator/replication/due.ts';
 import { readCheck } from '../exercise/check.ts';
 import { vmidOf } from '../exercise/checks/define.ts';
 import type { World } from '../exercise/exercise.ts';

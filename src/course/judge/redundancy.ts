@@ -1,11 +1,11 @@
 /** Measures how many failures a cluster tolerates, and finds where that is less than at the start. */
 
-import { fillPlaceholders } from '../../i18n/placeholders.ts';
-import { cephClusterOf } from '../../simulator/ceph/config.ts';
-import { corosyncConfig, linkViews, quorumView } from '../../simulator/quorum/views.ts';
-import { localJobs } from '../../simulator/replication/due.ts';
-import { isUsable, tolerance } from '../../simulator/zfs/vdev/state.ts';
-import { liveTopLevels } from '../../simulator/zfs/vdev/tree.ts';
+import { fillPlaceholders } from '#i18n/placeholders.ts';
+import { cephClusterOf } from '#simulator/ceph/config.ts';
+import { corosyncConfig, linkViews, quorumView } from '#simulator/quorum/views.ts';
+import { localJobs } from '#simulator/replication/due.ts';
+import { isUsable, tolerance } from '#simulator/zfs/vdev/state.ts';
+import { liveTopLevels } from '#simulator/zfs/vdev/tree.ts';
 import type { Values, World } from '../exercise/exercise.ts';
 import { copiesOfWrites } from '../exercise/facts/ceph.ts';
 import { hasDiskOn } from '../exercise/facts/guest-data.ts';

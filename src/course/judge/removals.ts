@@ -6,7 +6,7 @@
  * The caller tests each harm on the states of the author's sample solution too. It drops the harm if `isMet` (the
  * sample has done the same) or `isExcusedBy` holds for one of them.
  */
-import { fillPlaceholders } from '../../i18n/placeholders.ts';
+import { fillPlaceholders } from '#i18n/placeholders.ts';
 import type { World } from '../exercise/exercise.ts';
 import { nodesOf } from '../exercise/facts/since-start.ts';
 import type { Wording } from '../exercise/sentence.ts';

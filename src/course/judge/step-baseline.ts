@@ -2,8 +2,8 @@
  * Builds the baseline for judging an exercise with steps. Unlike a ticket it has no `layout`, so its possible harms
  * are derived from the cluster at its start.
  */
-import { resourcesOf } from '../../simulator/ha/live/resources.ts';
-import { isEventOfType } from '../../simulator/story/event-steps.ts';
+import { resourcesOf } from '#simulator/ha/live/resources.ts';
+import { isEventOfType } from '#simulator/story/event-steps.ts';
 import { bindGoals } from '../exercise/bind.ts';
 import { vmidOf } from '../exercise/checks/define.ts';
 import type { Exercise, World } from '../exercise/exercise.ts';

@@ -2,7 +2,7 @@
  * Candidate goals: checks whose result may differ between two Worlds. A `Survey` lists the names available as their
  * arguments.
  */
-import { clusterGuests } from '../../simulator/guests/config.ts';
+import { clusterGuests } from '#simulator/guests/config.ts';
 import type { WrittenCheck } from '../exercise/check.ts';
 import type { World } from '../exercise/exercise.ts';
 import { isUp } from '../exercise/facts/cluster.ts';

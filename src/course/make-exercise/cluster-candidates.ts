@@ -1,7 +1,7 @@
 /** The checks of hosts, quorum, guests, replication and HA that are tried as goals. */
-import { locateGuest } from '../../simulator/guests/config.ts';
-import { unitDefinition, unitName } from '../../simulator/os/unit-table.ts';
-import { storageStatuses } from '../../simulator/storage/status.ts';
+import { locateGuest } from '#simulator/guests/config.ts';
+import { unitDefinition, unitName } from '#simulator/os/unit-table.ts';
+import { storageStatuses } from '#simulator/storage/status.ts';
 import { vmidOf } from '../exercise/checks/define.ts';
 import { jobsOf } from '../exercise/checks/replication.ts';
 import { connectedLinks, linkAddresses, memberCount, votes } from '../exercise/facts/cluster.ts';

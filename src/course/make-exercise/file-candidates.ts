@@ -1,9 +1,9 @@
 /** Lines that were added to or removed from files, as checks that are tried as goals. */
-import { locateGuest } from '../../simulator/guests/config.ts';
-import { printableText } from '../../simulator/os/files/content-text.ts';
-import { normalise } from '../../simulator/os/files/paths.ts';
-import { isMounted } from '../../simulator/pmxcfs/cluster-status.ts';
-import { guestOfPath } from '../../simulator/pmxcfs/guests.ts';
+import { locateGuest } from '#simulator/guests/config.ts';
+import { printableText } from '#simulator/os/files/content-text.ts';
+import { normalise } from '#simulator/os/files/paths.ts';
+import { isMounted } from '#simulator/pmxcfs/cluster-status.ts';
+import { guestOfPath } from '#simulator/pmxcfs/guests.ts';
 import { fileContent } from '../exercise/checks/hosts.ts';
 import { type Candidate, candidate, distinct, type Survey } from './candidate.ts';
 

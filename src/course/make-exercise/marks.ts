@@ -1,5 +1,5 @@
 /** The moments of a run at which an exercise begins and its steps end. Does not load the simulator. */
-import type { JournalEntry } from '../../simulator/kernel/simulation.ts';
+import type { JournalEntry } from '#simulator/kernel/simulation.ts';
 import type { RecordedRun } from '../demo/clicks-as-commands.ts';
 import type { World } from '../exercise/exercise.ts';
 

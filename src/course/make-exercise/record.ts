@@ -1,6 +1,6 @@
 /** Turns a run and its marks into the scripts of an exercise, and finds the goals that each step could have. */
-import type { ShellWorld } from '../../shell/types.ts';
-import { cloneWorld, type Simulation } from '../../simulator/kernel/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { cloneWorld, type Simulation } from '#simulator/kernel/simulation.ts';
 import type { Task } from '../base/task.ts';
 import type { RecordedRun } from '../demo/clicks-as-commands.ts';
 import { draftRun, markEntry, type RecordingProblem, type StepDraft } from '../demo/record-steps.ts';

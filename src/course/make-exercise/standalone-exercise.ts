@@ -1,5 +1,5 @@
 /** Reads a standalone exercise file that users share: a single YAML or JSON text without code. */
-import { FALLBACK_LANGUAGE, type Lang } from '../../i18n/language.ts';
+import { FALLBACK_LANGUAGE, type Lang } from '#i18n/language.ts';
 import { fingerprintOf } from '../base/fingerprint.ts';
 import { isObject, parseJson } from '../base/json.ts';
 import { type Incident, incidentOf } from '../drill/incident.ts';

@@ -1,8 +1,8 @@
 /** The checks of ZFS, Ceph and storages that are tried as goals. */
-import { cephClusterOf } from '../../simulator/ceph/config.ts';
-import { storageStatuses } from '../../simulator/storage/status.ts';
-import { propertyValue } from '../../simulator/zfs/dataset/effective.ts';
-import { importedPools, poolByName, poolNameOf } from '../../simulator/zfs/pool-state.ts';
+import { cephClusterOf } from '#simulator/ceph/config.ts';
+import { storageStatuses } from '#simulator/storage/status.ts';
+import { propertyValue } from '#simulator/zfs/dataset/effective.ts';
+import { importedPools, poolByName, poolNameOf } from '#simulator/zfs/pool-state.ts';
 import type { World } from '../exercise/exercise.ts';
 import { arcLimitBytes, availableBytes, dataVdevs, poolStateOf } from '../exercise/facts/pools.ts';
 import { snapshotsOf } from '../exercise/facts/snapshots.ts';

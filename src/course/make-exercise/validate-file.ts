@@ -1,5 +1,5 @@
 /** Plays an exercise to find its problems: for `exercise check`, and for the worker of the page that makes exercises. */
-import type { Lang } from '../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { dryRunTicket } from '../drill/dry-run.ts';
 import { bindExercise } from '../exercise/bind.ts';
 import { type CompiledExercise, compileExercise } from '../exercise/compile.ts';

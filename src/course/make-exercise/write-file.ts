@@ -1,6 +1,6 @@
 /** Writes a recorded exercise as a file, and changes the texts or the id of an existing one. */
 import { Document, isMap, visit } from 'yaml';
-import type { Lang } from '../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { isObject, parseJson } from '../base/json.ts';
 import type { WrittenCheck } from '../exercise/check.ts';
 import { textsIn } from '../exercise/compile.ts';

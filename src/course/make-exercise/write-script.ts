@@ -1,5 +1,5 @@
 /** Writes the recorded inputs between two marks as a script. */
-import { isEventOfType } from '../../simulator/story/event-steps.ts';
+import { isEventOfType } from '#simulator/story/event-steps.ts';
 import { type Gap, sessionOf, type TimedInput, trimmedMs } from '../demo/record-steps.ts';
 import type { RecordedInput } from '../demo/recording.ts';
 import type { World } from '../exercise/exercise.ts';

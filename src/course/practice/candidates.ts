@@ -1,5 +1,5 @@
 /** Lists and ranks the questions and flash cards that a practice round can ask. A family is a type of picture question. */
-import { textSeed } from '../../simulator/kernel/random.ts';
+import { textSeed } from '#simulator/kernel/random.ts';
 import { daysBetween } from '../cards/days.ts';
 import { dueCards } from '../cards/due.ts';
 import { BLOCKS, type Block, isInBlock } from '../exam/blueprint.ts';

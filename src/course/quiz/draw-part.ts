@@ -1,5 +1,5 @@
 /** Randomly selects the questions for the quiz on one part of the course. About a third are picture questions. */
-import { textSeed } from '../../simulator/kernel/random.ts';
+import { textSeed } from '#simulator/kernel/random.ts';
 import { drawAcrossLessons } from './draw.ts';
 import { type BankQuestion, byKey } from './local-bank.ts';
 import { drawCase, type FamilyCases, type PictureEntry } from './pictures/entry.ts';

@@ -1,8 +1,8 @@
 /** Grades a typed number. Accepts either decimal separator and an optional unit of the same dimension. */
 
-import { quantityReadings } from '../../availability/notation/quantity.ts';
-import { convert, decimalCounterpart, isSizeUnit } from '../../availability/notation/units.ts';
-import type { Lang } from '../../i18n/language.ts';
+import { quantityReadings } from '#availability/notation/quantity.ts';
+import { convert, decimalCounterpart, isSizeUnit } from '#availability/notation/units.ts';
+import type { Lang } from '#i18n/language.ts';
 import type { AnswerUnit } from './unit.ts';
 
 export interface ExpectedNumber {

@@ -1,5 +1,5 @@
 /** Grades an answer and explains the result for each option. */
-import type { Lang } from '../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { gradeNumber } from './grade-number.ts';
 import type { LocalOption, LocalQuestion } from './local-question.ts';
 

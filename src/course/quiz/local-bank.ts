@@ -1,5 +1,5 @@
 /** The question bank in one language, as pages download it. Templates are already computed, so it needs no simulator. */
-import { textSeed } from '../../simulator/kernel/random.ts';
+import { textSeed } from '#simulator/kernel/random.ts';
 import type { LocalQuestion } from './local-question.ts';
 import type { Level, Topic } from './tags.ts';
 

@@ -1,6 +1,6 @@
 /** A question in one language, ready to show and grade. Plain data, so that it can be embedded in a page. */
 
-import type { Lang, Translated } from '../../i18n/language.ts';
+import type { Lang, Translated } from '#i18n/language.ts';
 import type { AskedCase, FamilyId } from './pictures/family.ts';
 import type { Question } from './question.ts';
 import type { AnswerUnit } from './unit.ts';

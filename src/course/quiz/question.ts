@@ -1,7 +1,7 @@
 /** The schema of a question in `content/quizzes`. It holds both languages and an explanation for every choice. */
 
 import * as z from 'zod/mini';
-import { LANGUAGES, type Translated } from '../../i18n/language.ts';
+import { LANGUAGES, type Translated } from '#i18n/language.ts';
 import { levels, topics } from './tags.ts';
 import { answerUnits } from './unit.ts';
 

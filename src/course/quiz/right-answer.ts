@@ -1,5 +1,5 @@
-import { exact, formatNumber } from '../../availability/notation/format-number.ts';
-import type { Lang } from '../../i18n/language.ts';
+import { exact, formatNumber } from '#availability/notation/format-number.ts';
+import type { Lang } from '#i18n/language.ts';
 import type { Answer } from './grade.ts';
 import type { LocalQuestion } from './local-question.ts';
 

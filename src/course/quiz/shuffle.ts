@@ -1,7 +1,7 @@
 /** Shuffles options, deterministically for a seed, so that their order does not give the answer away. */
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
-import { textSeed } from '../../simulator/kernel/random.ts';
+import { textSeed } from '#simulator/kernel/random.ts';
 import type { LocalQuestion } from './local-question.ts';
 
 /** The numbers 0 … count − 1 in a shuffled order (Fisher–Yates). */

@@ -1,9 +1,9 @@
 /** A template computes the values that fill the `{placeholders}` of a question in `content/quizzes`. */
 
-import { formatNumber, significant } from '../../availability/notation/format-number.ts';
-import { isLang, type Translated } from '../../i18n/language.ts';
-import { ownValue, replacePlaceholders } from '../../i18n/placeholders.ts';
-import { textSeed } from '../../simulator/kernel/random.ts';
+import { formatNumber, significant } from '#availability/notation/format-number.ts';
+import { isLang, type Translated } from '#i18n/language.ts';
+import { ownValue, replacePlaceholders } from '#i18n/placeholders.ts';
+import { textSeed } from '#simulator/kernel/random.ts';
 import { shuffledIndexes } from './shuffle.ts';
 
 export type Values = Readonly<Record<string, number | string | boolean | Translated>>;

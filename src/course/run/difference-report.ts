@@ -1,5 +1,5 @@
 /** Builds a user's report that the simulator differs from the real program, with everything needed to reproduce it. */
-import type { Input } from '../../simulator/kernel/types.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import { formatFault } from '../script/directives.ts';
 import { scenarioName } from '../start/start.ts';
 import type { SavedRun } from './saved-run.ts';

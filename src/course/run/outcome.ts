@@ -2,10 +2,10 @@
  * Summarises the result of a run, ignoring output text and exact timing, to detect whether a saved run now ends
  * differently.
  */
-import type { ShellWorld } from '../../shell/types.ts';
-import { quorumView } from '../../simulator/quorum/views.ts';
-import { isEventOfType } from '../../simulator/story/event-steps.ts';
-import { poolStateName } from '../../simulator/zfs/views/pool-tree.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { quorumView } from '#simulator/quorum/views.ts';
+import { isEventOfType } from '#simulator/story/event-steps.ts';
+import { poolStateName } from '#simulator/zfs/views/pool-tree.ts';
 import { fingerprintOf } from '../base/fingerprint.ts';
 
 /** Power, quorum, running guests and pool states of each host. */

@@ -1,7 +1,7 @@
 /** Replays a saved run in small steps, stopping early on an error, a limit or cancellation. */
-import { NotLoaded } from '../../simulator/kernel/not-loaded.ts';
-import type { JournalEntry, Simulation } from '../../simulator/kernel/simulation.ts';
-import type { KernelWorld } from '../../simulator/kernel/types.ts';
+import { NotLoaded } from '#simulator/kernel/not-loaded.ts';
+import type { JournalEntry, Simulation } from '#simulator/kernel/simulation.ts';
+import type { KernelWorld } from '#simulator/kernel/types.ts';
 import { type Downloader, type Task, waitFor } from '../base/task.ts';
 import type { SavedRun, UncheckedRun } from './saved-run.ts';
 

@@ -1,6 +1,6 @@
 /** Encodes and decodes a run (its Start and journal) as a short text for links and browser storage. */
 import * as z from 'zod/mini';
-import type { JournalEntry } from '../../simulator/kernel/simulation.ts';
+import type { JournalEntry } from '#simulator/kernel/simulation.ts';
 import { parseJson } from '../base/json.ts';
 import { runSync, type Task } from '../base/task.ts';
 import { fromBase64Url, toBase64Url } from '../files/base64-url.ts';

@@ -1,6 +1,6 @@
 /** A lesson's transcript as simulator inputs, recorded while the page is built and replayed by its Run buttons. */
-import type { Journal } from '../../simulator/kernel/simulation.ts';
-import type { Input } from '../../simulator/kernel/types.ts';
+import type { Journal } from '#simulator/kernel/simulation.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import type { Start } from '../start/start.ts';
 
 export interface TranscriptStep {

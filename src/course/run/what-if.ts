@@ -1,5 +1,5 @@
 /** Builds what-if variants of a run, each with one circumstance of a fault changed. */
-import type { Input } from '../../simulator/kernel/types.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import { toStart } from '../start/start.ts';
 import type { SavedRun } from './saved-run.ts';
 

@@ -3,8 +3,8 @@
  * interactively.
  */
 
-import { faultSchema } from '../../simulator/hardware/faults.ts';
-import type { Fault } from '../../simulator/hardware/types.ts';
+import { faultSchema } from '#simulator/hardware/faults.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
 import type { ScriptTarget } from './target.ts';
 
 const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, min: 60_000, h: 3_600_000 };

@@ -1,5 +1,5 @@
 /** Detects a shell command in an infinite loop. Running it until its time limit would take a minute of real time. */
-import type { ShellWorld } from '../../shell/types.ts';
+import type { ShellWorld } from '#shell/types.ts';
 
 /**
  * The number of consecutive forced pauses after which a command counts as spinning: about two virtual minutes. The

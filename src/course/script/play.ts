@@ -1,6 +1,6 @@
 /** Plays a script line by line and returns the terminal output, for `npm run shell -- --script` and for lessons. */
-import type { ShellWorld } from '../../shell/types.ts';
-import type { Simulation } from '../../simulator/kernel/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
 import { ensureSession } from './directives.ts';
 import { runScript, timeToPass } from './run.ts';
 import type { ScriptLine } from './script.ts';

@@ -1,6 +1,6 @@
 /** The script runner. It applies inputs and yields whenever time must pass; the caller decides how fast. */
-import type { ShellWorld } from '../../shell/types.ts';
-import { runSync } from '../../simulator/kernel/run-sync.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { runSync } from '#simulator/kernel/run-sync.ts';
 import { applyDirective, ensureSession } from './directives.ts';
 import { isEndless } from './endless.ts';
 import { resetSession } from './reset-session.ts';

@@ -1,6 +1,6 @@
 /** The lines of a script and their parser. Setups, solutions, transcripts and `npm run shell` share this syntax. */
-import type { ShellWorld } from '../../shell/types.ts';
-import type { Input } from '../../simulator/kernel/types.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import { parseJson } from '../base/json.ts';
 import { type Directive, parseDirective } from './directives.ts';
 

@@ -1,7 +1,7 @@
 /** The interface of a simulation on which a script is played. */
-import type { ShellWorld } from '../../shell/types.ts';
-import type { Simulation } from '../../simulator/kernel/simulation.ts';
-import type { Input } from '../../simulator/kernel/types.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 
 /** A point in a run that can be returned to: the number of inputs applied, and the virtual time. */
 export interface RunMark {

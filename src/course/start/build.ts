@@ -1,10 +1,10 @@
 /** Builds the first World of a run from a Start. The setup runs here, before the journal begins. */
-import { installClientLog } from '../../shell/client-log.ts';
-import type { ShellWorld } from '../../shell/types.ts';
-import { type RunOptions, Simulation, type SimulationDefinition } from '../../simulator/kernel/simulation.ts';
-import type { ClusterSpec } from '../../simulator/scenario.ts';
-import { DEFAULT_RELEASE, migrateRelease } from '../../simulator/scenarios/release-name.ts';
-import { atRelease } from '../../simulator/scenarios/releases.ts';
+import { installClientLog } from '#shell/client-log.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { type RunOptions, Simulation, type SimulationDefinition } from '#simulator/kernel/simulation.ts';
+import type { ClusterSpec } from '#simulator/scenario.ts';
+import { DEFAULT_RELEASE, migrateRelease } from '#simulator/scenarios/release-name.ts';
+import { atRelease } from '#simulator/scenarios/releases.ts';
 import { readResult, writeResult } from '../base/build-results.ts';
 import type { Task } from '../base/task.ts';
 import { hideSetup } from './hide-setup.ts';

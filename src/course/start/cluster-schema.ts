@@ -1,8 +1,8 @@
 /** Validates an untrusted cluster description. */
 import * as z from 'zod/mini';
-import type { ClusterSpec } from '../../simulator/scenario.ts';
-import { RELEASE_NAMES } from '../../simulator/scenarios/releases.ts';
-import { OPENZFS_VERSIONS } from '../../simulator/zfs/features.ts';
+import type { ClusterSpec } from '#simulator/scenario.ts';
+import { RELEASE_NAMES } from '#simulator/scenarios/releases.ts';
+import { OPENZFS_VERSIONS } from '#simulator/zfs/features.ts';
 
 const HOSTS_MAX = 32;
 

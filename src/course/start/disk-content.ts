@@ -1,7 +1,7 @@
 /** Compares the contents of VM disks. */
-import { SYSTEM_BYTES } from '../../simulator/guests/written-data.ts';
-import { byteLength, piecesOf, sliceContent } from '../../simulator/os/files/content.ts';
-import { DATA_BYTES, HEARTBEAT_BYTES } from '../../simulator/os/guest-workload.ts';
+import { SYSTEM_BYTES } from '#simulator/guests/written-data.ts';
+import { byteLength, piecesOf, sliceContent } from '#simulator/os/files/content.ts';
+import { DATA_BYTES, HEARTBEAT_BYTES } from '#simulator/os/guest-workload.ts';
 
 /** The offset of the operating system on a VM's disk. The guest keeps rewriting what lies before it. */
 export const SYSTEM_AT = HEARTBEAT_BYTES + DATA_BYTES;

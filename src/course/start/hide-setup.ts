@@ -2,7 +2,7 @@
  * Hides a Start's setup from the shell history, the scrollback and `explain`. The hosts' logs keep what a real host
  * would keep, and the World notes where the learner takes over.
  */
-import type { OutputChunk, SessionState, ShellWorld } from '../../shell/types.ts';
+import type { OutputChunk, SessionState, ShellWorld } from '#shell/types.ts';
 import type { Start } from './start.ts';
 import { startingDataOf } from './starting-data.ts';
 

@@ -2,7 +2,7 @@
  * Serialises a World as JSON, preserving the shared references that plain JSON would lose. The text is a cache for
  * the build that wrote it: it has no version, and must never be stored for a user.
  */
-import type { ShellWorld } from '../../shell/types.ts';
+import type { ShellWorld } from '#shell/types.ts';
 
 type Path = readonly string[];
 type Container = Record<string, unknown>;

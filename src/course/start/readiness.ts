@@ -1,8 +1,8 @@
 /** The conditions that a Start waits for while it sets up its workload. Exercises check them too. */
-import type { ShellWorld } from '../../shell/types.ts';
-import { haStatus } from '../../simulator/ha/live/status.ts';
-import { quorumView } from '../../simulator/quorum/views.ts';
-import { localJobs } from '../../simulator/replication/due.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { haStatus } from '#simulator/ha/live/status.ts';
+import { quorumView } from '#simulator/quorum/views.ts';
+import { localJobs } from '#simulator/replication/due.ts';
 
 type World = Readonly<ShellWorld>;
 

@@ -1,6 +1,6 @@
 /** Validates a Start from an author or from a link. */
 import * as z from 'zod/mini';
-import { RELEASE_NAMES } from '../../simulator/scenarios/releases.ts';
+import { RELEASE_NAMES } from '#simulator/scenarios/releases.ts';
 import { clusterProblems, clusterSchema, hostNames, integer, list, name, text } from './cluster-schema.ts';
 import type { Start } from './start.ts';
 

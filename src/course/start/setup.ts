@@ -1,6 +1,6 @@
 /** Plays the workload and the setup of a Start, and checks that each part succeeds. */
-import type { ShellWorld } from '../../shell/types.ts';
-import type { Simulation } from '../../simulator/kernel/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
 import { type Task, waitFor } from '../base/task.ts';
 import { describeFailure, runScript, type Timing, timeToPass } from '../script/run.ts';
 import type { SetupLine } from '../script/script.ts';

@@ -2,9 +2,9 @@
  * Creates simulations from a Start with all shell programs loaded, for tests, tools, workers and the site's build.
  * These rarely rewind, so by default the runs keep no checkpoints.
  */
-import { shellDefinition } from '../../shell/simulation.ts';
-import type { ShellWorld } from '../../shell/types.ts';
-import type { RunOptions, Simulation } from '../../simulator/kernel/simulation.ts';
+import { shellDefinition } from '#shell/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { RunOptions, Simulation } from '#simulator/kernel/simulation.ts';
 import { runAsync, runSync } from '../base/task.ts';
 import { type BuildTools, buildStart } from './build.ts';
 import type { Start } from './start.ts';

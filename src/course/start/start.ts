@@ -2,10 +2,10 @@
  * A Start describes the initial state of a simulation, as plain data. This module loads neither the simulator nor the
  * schema.
  */
-import type { ClusterSpec } from '../../simulator/scenario.ts';
-import { DEFAULT_RELEASE, migrateRelease, type ReleaseName } from '../../simulator/scenarios/release-name.ts';
-import { splitRelease, withRelease } from '../../simulator/scenarios/releases.ts';
-import { splitSandboxName } from '../../simulator/scenarios/zfs-sandbox-name.ts';
+import type { ClusterSpec } from '#simulator/scenario.ts';
+import { DEFAULT_RELEASE, migrateRelease, type ReleaseName } from '#simulator/scenarios/release-name.ts';
+import { splitRelease, withRelease } from '#simulator/scenarios/releases.ts';
+import { splitSandboxName } from '#simulator/scenarios/zfs-sandbox-name.ts';
 import { fingerprintOf } from '../base/fingerprint.ts';
 import type { SetupLine } from '../script/script.ts';
 

@@ -1,10 +1,10 @@
 /** Notes the data that the cluster holds when the learner takes over, so that checks can look for it later. */
-import type { ShellWorld, StartingData } from '../../shell/types.ts';
-import { lastHeartbeatMsIn } from '../../simulator/os/disks/guest-image.ts';
-import { treeOfImage } from '../../simulator/os/disks/image-files.ts';
-import { byteLength, overwriteContent, zeroContent } from '../../simulator/os/files/content.ts';
-import { HEARTBEAT_BYTES, HEARTBEAT_FILE } from '../../simulator/os/guest-workload.ts';
-import { isHeartbeatAreaIntact } from '../../simulator/os/heartbeat-area.ts';
+import type { ShellWorld, StartingData } from '#shell/types.ts';
+import { lastHeartbeatMsIn } from '#simulator/os/disks/guest-image.ts';
+import { treeOfImage } from '#simulator/os/disks/image-files.ts';
+import { byteLength, overwriteContent, zeroContent } from '#simulator/os/files/content.ts';
+import { HEARTBEAT_BYTES, HEARTBEAT_FILE } from '#simulator/os/guest-workload.ts';
+import { isHeartbeatAreaIntact } from '#simulator/os/heartbeat-area.ts';
 import { systemSeedsOf } from './disk-content.ts';
 import { identityOf, type StoredFile, storedFiles } from './stored-files.ts';
 

@@ -1,14 +1,14 @@
 /** Lists everything that holds data in the cluster, under any name and whether or not it is in use. */
 
-import type { ShellWorld } from '../../shell/types.ts';
-import { readBackup } from '../../simulator/guests/backup.ts';
-import { treeOfImage } from '../../simulator/os/disks/image-files.ts';
-import { isBulk, overwriteContent, resizeContent } from '../../simulator/os/files/content.ts';
-import { lostBlocks } from '../../simulator/zfs/blocks/readable.ts';
-import type { ObjectTree, StoredObject } from '../../simulator/zfs/blocks/types.ts';
-import { readStream } from '../../simulator/zfs/stream/encode.ts';
-import type { Pool } from '../../simulator/zfs/types.ts';
-import { changeLeaves, poolLeaves } from '../../simulator/zfs/vdev/tree.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { readBackup } from '#simulator/guests/backup.ts';
+import { treeOfImage } from '#simulator/os/disks/image-files.ts';
+import { isBulk, overwriteContent, resizeContent } from '#simulator/os/files/content.ts';
+import { lostBlocks } from '#simulator/zfs/blocks/readable.ts';
+import type { ObjectTree, StoredObject } from '#simulator/zfs/blocks/types.ts';
+import { readStream } from '#simulator/zfs/stream/encode.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { changeLeaves, poolLeaves } from '#simulator/zfs/vdev/tree.ts';
 
 /** A file, a ZFS volume or an RBD image, or its version in a snapshot or an archive. */
 export interface StoredFile {

@@ -1,5 +1,5 @@
 /** Turns pools and guests into the commands that create them, for any host names. */
-import type { ShellWorld } from '../../shell/types.ts';
+import type { ShellWorld } from '#shell/types.ts';
 import type { Condition, ScriptLine } from '../script/script.ts';
 import { parseSetup } from '../script/script.ts';
 import { answersOn, isReplicated, isStartedByHa, memberCount } from './readiness.ts';

@@ -1,7 +1,7 @@
 /** The cluster of each architecture, and the names of the parts that faults target. */
-import type { ClusterSpec } from '../../simulator/scenario.ts';
-import { LAB, labNode } from '../../simulator/scenarios/lab-world.ts';
-import { presets } from '../../simulator/scenarios/presets.ts';
+import type { ClusterSpec } from '#simulator/scenario.ts';
+import { LAB, labNode } from '#simulator/scenarios/lab-world.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
 import type { Architecture } from './architectures.ts';
 
 export const CLUSTERS: Readonly<Record<Architecture, ClusterSpec>> = {

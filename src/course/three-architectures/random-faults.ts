@@ -1,7 +1,7 @@
 /** Draws random host failures over several years for the architecture comparison. */
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
-import { textSeed } from '../../simulator/kernel/random.ts';
+import { textSeed } from '#simulator/kernel/random.ts';
 import type { Architecture } from './architectures.ts';
 import { CLUSTERS, type ClusterParts, partsOf } from './clusters.ts';
 

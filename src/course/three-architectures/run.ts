@@ -1,10 +1,10 @@
 /** Simulates a fault timeline on one architecture and measures what a client of the guest sees. */
-import type { ShellWorld } from '../../shell/types.ts';
-import { type ClientView, clientView } from '../../simulator/experiments/client-view.ts';
-import { locateGuest } from '../../simulator/guests/config.ts';
-import { isAnswering } from '../../simulator/guests/heartbeat.ts';
-import type { Engine } from '../../simulator/kernel/engine.ts';
-import { type Obstacle, obstacleOf } from '../../simulator/story/outages.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { type ClientView, clientView } from '#simulator/experiments/client-view.ts';
+import { locateGuest } from '#simulator/guests/config.ts';
+import { isAnswering } from '#simulator/guests/heartbeat.ts';
+import type { Engine } from '#simulator/kernel/engine.ts';
+import { type Obstacle, obstacleOf } from '#simulator/story/outages.ts';
 import type { Architecture } from './architectures.ts';
 import { CLUSTERS, partsOf } from './clusters.ts';
 import { createShellEngine, GUEST, startWorld, typeLine } from './start.ts';

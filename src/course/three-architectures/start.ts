@@ -2,12 +2,12 @@
  * Builds the initial clusters of the architecture comparison: set up with ordinary commands, then run until they have
  * settled.
  */
-import { shellSubsystems } from '../../shell/simulation.ts';
-import type { ShellWorld } from '../../shell/types.ts';
-import { masterOf } from '../../simulator/experiments/failover.ts';
-import { createEngine, type Engine } from '../../simulator/kernel/engine.ts';
-import { cloneWorld } from '../../simulator/kernel/simulation.ts';
-import type { ClusterSpec } from '../../simulator/scenario.ts';
+import { shellSubsystems } from '#shell/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { masterOf } from '#simulator/experiments/failover.ts';
+import { createEngine, type Engine } from '#simulator/kernel/engine.ts';
+import { cloneWorld } from '#simulator/kernel/simulation.ts';
+import type { ClusterSpec } from '#simulator/scenario.ts';
 import { simulationOf } from '../start/simulation.ts';
 import type { GuestSpec, Start } from '../start/start.ts';
 import type { Architecture } from './architectures.ts';

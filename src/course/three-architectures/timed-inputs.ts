@@ -1,5 +1,5 @@
 /** Translates the faults of a timeline into timed inputs for each architecture: hardware faults and typed commands. */
-import type { Fault } from '../../simulator/hardware/types.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
 import type { Architecture } from './architectures.ts';
 import type { ClusterParts } from './clusters.ts';
 import type { FaultKind, TimedFault } from './timeline.ts';

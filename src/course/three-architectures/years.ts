@@ -3,13 +3,13 @@
  * fresh copy of the cluster with its own start time. Only idle time is skipped: once a cluster has settled after a
  * failure or a repair, nothing changes until the next one.
  */
-import { yearHours } from '../../availability/downtime.ts';
-import type { ShellWorld } from '../../shell/types.ts';
-import { clientView, downtimeMs } from '../../simulator/experiments/client-view.ts';
-import { isAnswering } from '../../simulator/guests/heartbeat.ts';
-import type { Engine } from '../../simulator/kernel/engine.ts';
-import { cloneWorld } from '../../simulator/kernel/simulation.ts';
-import type { ClusterSpec } from '../../simulator/scenario.ts';
+import { yearHours } from '#availability/downtime.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { clientView, downtimeMs } from '#simulator/experiments/client-view.ts';
+import { isAnswering } from '#simulator/guests/heartbeat.ts';
+import type { Engine } from '#simulator/kernel/engine.ts';
+import { cloneWorld } from '#simulator/kernel/simulation.ts';
+import type { ClusterSpec } from '#simulator/scenario.ts';
 import type { Architecture } from './architectures.ts';
 import { CLUSTERS } from './clusters.ts';
 import { drawFailures, episodesOf, type FailureRates, type HostOutage } from './random-faults.ts';

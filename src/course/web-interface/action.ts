@@ -2,9 +2,9 @@
  * An action defines a button of the web interface: its dialog, the command it runs, and how to map that command back
  * to clicks.
  */
-import { clusterResources, type ResourceRow } from '../../shell/api/resources.ts';
-import type { Request, ShellWorld } from '../../shell/types.ts';
-import { isPveAtLeast } from '../../simulator/os/version-order.ts';
+import { clusterResources, type ResourceRow } from '#shell/api/resources.ts';
+import type { Request, ShellWorld } from '#shell/types.ts';
+import { isPveAtLeast } from '#simulator/os/version-order.ts';
 import type { ParsedCommand } from './command-line.ts';
 import { type Field, type Form, fieldValue, type Values, validateField } from './form.ts';
 import type { Label, LabelText } from './labels.ts';

@@ -1,6 +1,6 @@
 /** Builds the command line for a dialog, and parses a typed one into arguments and options. */
-import { shellQuoted } from '../../shell/programs/core/shell-quote.ts';
-import { normaliseBoolean, parseBoolean, splitList } from '../../simulator/settings/values.ts';
+import { shellQuoted } from '#shell/programs/core/shell-quote.ts';
+import { normaliseBoolean, parseBoolean, splitList } from '#simulator/settings/values.ts';
 import type { Values } from './form.ts';
 
 export interface ParsedCommand {

@@ -3,7 +3,7 @@
  * a list.
  */
 
-import { splitList } from '../../simulator/settings/values.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import type { LabelText } from './labels.ts';
 
 export type Values = Readonly<Record<string, string>>;

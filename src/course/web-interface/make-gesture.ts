@@ -2,7 +2,7 @@
  * Applies a gesture to the web interface. Separate from `run.ts`, so that the web interface does not load the script
  * runner.
  */
-import { nextRequestNumber } from '../../shell/requests.ts';
+import { nextRequestNumber } from '#shell/requests.ts';
 import type { ScriptTarget } from '../script/target.ts';
 import type { Browser, Gesture } from './browser.ts';
 import type { LabelText } from './labels.ts';

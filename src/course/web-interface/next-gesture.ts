@@ -1,6 +1,6 @@
 /** Finds the next gesture needed to get from the browser's current state to a given click. */
-import type { ShellWorld } from '../../shell/types.ts';
-import { splitList } from '../../simulator/settings/values.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import { type Action, type Click, COPIED, type FilledForm } from './action.ts';
 import { findAction } from './actions/index.ts';
 import { type Browser, type Gesture, type NodeTab, type OpenDialog, tabOf } from './browser.ts';

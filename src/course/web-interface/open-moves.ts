@@ -3,9 +3,9 @@
  * inputs since the step began.
  */
 
-import type { ShellWorld } from '../../shell/types.ts';
-import type { Input } from '../../simulator/kernel/types.ts';
-import { splitList } from '../../simulator/settings/values.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Input } from '#simulator/kernel/types.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import { formatFault } from '../script/directives.ts';
 import type { Command } from '../script/script.ts';
 import { type Click, contextOf, fillForm } from './action.ts';

@@ -1,6 +1,6 @@
 /** Derives a click path through the web interface from the commands of a script. */
-import { nodesSeenBy } from '../../shell/api/membership.ts';
-import type { ShellWorld } from '../../shell/types.ts';
+import { nodesSeenBy } from '#shell/api/membership.ts';
+import type { ShellWorld } from '#shell/types.ts';
 import type { Command, Condition, ScriptLine } from '../script/script.ts';
 import type { Click } from './action.ts';
 import { ACTIONS, findAction } from './actions/index.ts';

@@ -1,9 +1,9 @@
 /** Applies a gesture to the state of the simulated browser. Used for user input, "Do it for me" and the demo. */
-import { proxyFailure } from '../../shell/api/proxy.ts';
-import { findRequest, nextRequestNumber, requestError } from '../../shell/requests.ts';
-import type { Request, ShellWorld } from '../../shell/types.ts';
-import { isReachedByClients } from '../../simulator/guests/client-reach.ts';
-import { isMounted } from '../../simulator/pmxcfs/cluster-status.ts';
+import { proxyFailure } from '#shell/api/proxy.ts';
+import { findRequest, nextRequestNumber, requestError } from '#shell/requests.ts';
+import type { Request, ShellWorld } from '#shell/types.ts';
+import { isReachedByClients } from '#simulator/guests/client-reach.ts';
+import { isMounted } from '#simulator/pmxcfs/cluster-status.ts';
 import {
   type Action,
   type Context,

@@ -1,9 +1,9 @@
 /** Maps read-only commands to the pages and windows of the web interface that show the same information. */
-import type texts from '../../../content/i18n/click-path.en.json';
-import { serviceRows } from '../../shell/api/node-settings.ts';
-import { zfsPoolRows } from '../../shell/api/zfs-pools.ts';
-import type { ShellWorld } from '../../shell/types.ts';
-import { isForNode, storagesOf } from '../../simulator/storage/config.ts';
+import type texts from '#content/i18n/click-path.en.json';
+import { serviceRows } from '#shell/api/node-settings.ts';
+import { zfsPoolRows } from '#shell/api/zfs-pools.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { isForNode, storagesOf } from '#simulator/storage/config.ts';
 import type { Click } from './action.ts';
 import type { ParsedCommand } from './command-line.ts';
 import { DATACENTER, type PageId } from './menus.ts';

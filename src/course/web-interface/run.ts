@@ -1,5 +1,5 @@
 /** Plays a click path. Like the script runner, it applies inputs and leaves the timing to its caller. */
-import { findRequest } from '../../shell/requests.ts';
+import { findRequest } from '#shell/requests.ts';
 import { type Pause, type RunOptions, runScript, type ScriptFailure } from '../script/run.ts';
 import type { Condition, ScriptLine } from '../script/script.ts';
 import { contextOf, isEnabled } from './action.ts';

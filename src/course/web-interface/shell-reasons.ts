@@ -2,8 +2,8 @@
  * Determines why a command has no equivalent in the web interface. The explanations are `reason.<id>` in
  * `content/i18n/click-path.*.json`.
  */
-import type texts from '../../../content/i18n/click-path.en.json';
-import type { ShellWorld } from '../../shell/types.ts';
+import type texts from '#content/i18n/click-path.en.json';
+import type { ShellWorld } from '#shell/types.ts';
 import type { Statement } from './statements.ts';
 
 type IdOf<Key> = Key extends `reason.${infer Id}` ? Id : never;

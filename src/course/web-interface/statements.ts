@@ -1,5 +1,5 @@
 /** Splits a typed command line into its statements and their commands. */
-import { type Token, tokenize } from '../../shell/language/lexer.ts';
+import { type Token, tokenize } from '#shell/language/lexer.ts';
 
 /** One of the `;`-separated statements of a command line. */
 export interface Statement {

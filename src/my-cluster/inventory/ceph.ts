@@ -1,6 +1,6 @@
 /** The cluster's own Ceph in the inventory. */
 import * as z from 'zod/mini';
-import { integer, list, name } from '../../course/start/cluster-schema.ts';
+import { integer, list, name } from '#course/start/cluster-schema.ts';
 import { LIMITS } from '../limits.ts';
 import { excerpt, flag, gibibytes, POOLS_MAX } from './values.ts';
 

@@ -1,6 +1,6 @@
 /** A node of the inventory, with its network. */
 import * as z from 'zod/mini';
-import { integer, list, name } from '../../course/start/cluster-schema.ts';
+import { integer, list, name } from '#course/start/cluster-schema.ts';
 import { LIMITS } from '../limits.ts';
 import { NODE_TOPICS } from '../topics.ts';
 import { address, cpus, flag, mebibytes, percent, vlan } from './values.ts';

@@ -1,6 +1,6 @@
 /** The values that several parts of the inventory share. */
 import * as z from 'zod/mini';
-import { integer } from '../../course/start/cluster-schema.ts';
+import { integer } from '#course/start/cluster-schema.ts';
 
 export const POOLS_MAX = 256;
 

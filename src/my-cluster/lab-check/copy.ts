@@ -3,7 +3,7 @@
  * missing votes but is otherwise healthy, so that an unfinished or damaged cluster can be copied too.
  * `observable-checks.ts` accounts for the difference.
  */
-import type { Start } from '../../course/start/start.ts';
+import type { Start } from '#course/start/start.ts';
 import { defaultAssumptions } from '../assumptions.ts';
 import type { Guest, Inventory, Storage } from '../inventory.ts';
 import { simulatedCopyStart } from '../simulated-copy/start.ts';

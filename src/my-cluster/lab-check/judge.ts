@@ -1,19 +1,13 @@
 /** Judges the goals of an exercise on the simulated copy of a pasted cluster. */
 
-import { bindExercise, fillStrings } from '../../course/exercise/bind.ts';
-import {
-  type Check,
-  leavesOf,
-  type NamedCheck,
-  predicateOf,
-  readCheck,
-} from '../../course/exercise/check.ts';
-import { kindOf, listOf, vmidOf } from '../../course/exercise/checks/define.ts';
-import type { CompiledExercise } from '../../course/exercise/compile.ts';
-import type { Step, World } from '../../course/exercise/exercise.ts';
-import type { StepFile } from '../../course/exercise/schema.ts';
-import { buildStart } from '../../course/start/build.ts';
-import { shellDefinition } from '../../shell/simulation.ts';
+import { bindExercise, fillStrings } from '#course/exercise/bind.ts';
+import { type Check, leavesOf, type NamedCheck, predicateOf, readCheck } from '#course/exercise/check.ts';
+import { kindOf, listOf, vmidOf } from '#course/exercise/checks/define.ts';
+import type { CompiledExercise } from '#course/exercise/compile.ts';
+import type { Step, World } from '#course/exercise/exercise.ts';
+import type { StepFile } from '#course/exercise/schema.ts';
+import { buildStart } from '#course/start/build.ts';
+import { shellDefinition } from '#shell/simulation.ts';
 import type { Inventory } from '../inventory.ts';
 import { labCopyStart } from './copy.ts';
 import { namesIn, valuesOf } from './names.ts';

@@ -2,7 +2,7 @@
  * Finds the names that the learner used in their dual-node cluster. Parts that do not exist yet get the course's
  * names.
  */
-import type { Values } from '../../course/exercise/exercise.ts';
+import type { Values } from '#course/exercise/exercise.ts';
 import type { Guest, Inventory } from '../inventory.ts';
 
 export interface Names {

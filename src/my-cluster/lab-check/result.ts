@@ -1,6 +1,6 @@
 /** The outcome of judging an exercise from pasted output, and the part of it that the saved progress keeps. */
-import type { Exercise } from '../../course/exercise/exercise.ts';
-import type { PastedResult } from '../../course/progress/sections.ts';
+import type { Exercise } from '#course/exercise/exercise.ts';
+import type { PastedResult } from '#course/progress/sections.ts';
 import type { Blind } from './observation.ts';
 
 export const VERDICTS = ['met', 'unmet', 'unseen', 'byHand'] as const;

@@ -1,8 +1,8 @@
 /** Parses guest configurations from `qm config`, `pct config`, the files themselves, or `grep` over them. */
 
-import { guestOption, optionProperties } from '../../simulator/settings/guest-options.ts';
-import { readProperties } from '../../simulator/settings/property-string.ts';
-import { parseBoolean, splitList } from '../../simulator/settings/values.ts';
+import { guestOption, optionProperties } from '#simulator/settings/guest-options.ts';
+import { readProperties } from '#simulator/settings/property-string.ts';
+import { parseBoolean, splitList } from '#simulator/settings/values.ts';
 import {
   addFlaw,
   addGuest,

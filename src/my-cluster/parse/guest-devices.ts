@@ -1,7 +1,7 @@
 /** Extracts the node resources that a guest's settings depend on: disks, files, devices and bridges. */
-import { guestOption, optionProperties } from '../../simulator/settings/guest-options.ts';
-import { readProperties } from '../../simulator/settings/property-string.ts';
-import { parseBoolean } from '../../simulator/settings/values.ts';
+import { guestOption, optionProperties } from '#simulator/settings/guest-options.ts';
+import { readProperties } from '#simulator/settings/property-string.ts';
+import { parseBoolean } from '#simulator/settings/values.ts';
 import type { LocalResource } from '../inventory.ts';
 import type { GuestNeeds } from './paste.ts';
 

@@ -1,6 +1,6 @@
 /** Parses HA resources, groups and rules, and the scheduler setting in `datacenter.cfg`. */
 
-import { readProperties } from '../../simulator/settings/property-string.ts';
+import { readProperties } from '#simulator/settings/property-string.ts';
 import { LIMITS } from '../limits.ts';
 import { addFlaw, addGuest, type Context, type Reader } from './context.ts';
 import { haStateOf } from './ha-states.ts';

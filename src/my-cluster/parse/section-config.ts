@@ -2,7 +2,7 @@
  * Parses configuration files made of `type: id` sections: storages, replication jobs, backup jobs, and HA resources,
  * groups and rules.
  */
-import { readSectionValue } from '../../simulator/pmxcfs/section-config.ts';
+import { readSectionValue } from '#simulator/pmxcfs/section-config.ts';
 import { addBackupJob } from './backup-jobs.ts';
 import { addJob, type Context, type Reader } from './context.ts';
 import { addGroup, addResource, addRule } from './ha-config.ts';

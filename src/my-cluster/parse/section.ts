@@ -1,5 +1,5 @@
 /** One `type: id` section of a configuration file. */
-import { parseBoolean, splitList } from '../../simulator/settings/values.ts';
+import { parseBoolean, splitList } from '#simulator/settings/values.ts';
 
 /** Property keys that are recognised even if their indentation was lost. */
 export const KNOWN_KEY =

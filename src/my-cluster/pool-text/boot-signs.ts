@@ -1,5 +1,5 @@
 /** Detects from pasted `zpool` and `zfs` output how likely it is that the node boots from a pool. */
-import { isBootPool, isLikelyBootPool } from '../../course/models/expand-pool/boot-pool.ts';
+import { isBootPool, isLikelyBootPool } from '#course/models/expand-pool/boot-pool.ts';
 import type { Line } from '../parse/line.ts';
 import type { PastedPool } from '../parse/paste.ts';
 

@@ -1,10 +1,10 @@
 /** Derives the sizes of a pasted pool's disks, and how much of them each vdev uses, from the figures in its text. */
-import { COMMON_SIZES, SOLD_SIZES } from '../../course/models/expand-pool/disk-sizes.ts';
-import { ASHIFT } from '../../course/models/expand-pool/levels.ts';
-import { diskSizeRange } from '../../course/models/pool-setup/design.ts';
-import { isData, isEssential } from '../../course/models/pool-setup/purpose.ts';
-import { listedBytes, newVdev, rawBytes } from '../../simulator/zfs/planner/space.ts';
-import type { SizedVdev } from '../../simulator/zfs/planner/task.ts';
+import { COMMON_SIZES, SOLD_SIZES } from '#course/models/expand-pool/disk-sizes.ts';
+import { ASHIFT } from '#course/models/expand-pool/levels.ts';
+import { diskSizeRange } from '#course/models/pool-setup/design.ts';
+import { isData, isEssential } from '#course/models/pool-setup/purpose.ts';
+import { listedBytes, newVdev, rawBytes } from '#simulator/zfs/planner/space.ts';
+import type { SizedVdev } from '#simulator/zfs/planner/task.ts';
 import type { ShownPool, ShownVdev } from './shown-pool.ts';
 
 export interface VdevSizes {

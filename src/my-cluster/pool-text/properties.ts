@@ -1,7 +1,7 @@
 /** Finds a pool's ashift and feature flags in the output of `zpool status`, `zpool get`, `zpool upgrade` and `zdb`. */
 
-import { ashiftRange } from '../../course/models/pool-setup/design.ts';
-import { FEATURES, type Feature, type PoolFacts } from '../../course/models/pool-setup/pool-facts.ts';
+import { ashiftRange } from '#course/models/pool-setup/design.ts';
+import { FEATURES, type Feature, type PoolFacts } from '#course/models/pool-setup/pool-facts.ts';
 import type { Line } from '../parse/line.ts';
 
 const isAshift = (value: number): boolean =>

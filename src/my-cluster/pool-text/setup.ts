@@ -2,12 +2,12 @@
  * Builds the input of "Expand a ZFS pool" from pasted output (`ShownPool`), with the size and usage that ZFS printed. A
  * setup's `rack` lists its disk sizes, and its `facts` mark each value as `given`, `derived` or `assumed`.
  */
-import { ASHIFT } from '../../course/models/expand-pool/levels.ts';
-import { EXAMPLE, type OwnPool, vdevsOf } from '../../course/models/expand-pool/own-pool.ts';
-import { LAYOUT_ONLY, type PoolFacts, type VdevHistory } from '../../course/models/pool-setup/pool-facts.ts';
-import { isData, isEssential, purposeProperty } from '../../course/models/pool-setup/purpose.ts';
-import { MAX_USED } from '../../course/models/pool-setup/rows.ts';
-import { listedBytes, rawBytes, vdevBytes } from '../../simulator/zfs/planner/space.ts';
+import { ASHIFT } from '#course/models/expand-pool/levels.ts';
+import { EXAMPLE, type OwnPool, vdevsOf } from '#course/models/expand-pool/own-pool.ts';
+import { LAYOUT_ONLY, type PoolFacts, type VdevHistory } from '#course/models/pool-setup/pool-facts.ts';
+import { isData, isEssential, purposeProperty } from '#course/models/pool-setup/purpose.ts';
+import { MAX_USED } from '#course/models/pool-setup/rows.ts';
+import { listedBytes, rawBytes, vdevBytes } from '#simulator/zfs/planner/space.ts';
 import { ROUNDING, sizesOf } from './disk-sizes.ts';
 import type { ShownPool } from './shown-pool.ts';
 

@@ -1,14 +1,14 @@
 /** Collects one pool's vdevs, sizes and properties from pasted `zpool` and `zfs` output, without deriving any value. */
 
-import { NEW } from '../../course/models/expand-pool/real-names.ts';
-import type { PoolFacts } from '../../course/models/pool-setup/pool-facts.ts';
+import { NEW } from '#course/models/expand-pool/real-names.ts';
+import type { PoolFacts } from '#course/models/pool-setup/pool-facts.ts';
 import {
   byPurpose,
   type HasPurpose,
   isEssential,
   purposeProperty,
-} from '../../course/models/pool-setup/purpose.ts';
-import type { Layout } from '../../simulator/zfs/vdev/layout.ts';
+} from '#course/models/pool-setup/purpose.ts';
+import type { Layout } from '#simulator/zfs/vdev/layout.ts';
 import type { Line } from '../parse/line.ts';
 import type { PastedPool, PastedVdev } from '../parse/paste.ts';
 import { buildVdevs, isGroupName } from '../parse/vdev-tree.ts';

@@ -4,7 +4,7 @@
  * ignored.
  */
 
-import { DETECTION_MS, MIN_REPORTERS, REPORT_TIMEOUT_MS } from '../../simulator/ceph/failure-reports.ts';
+import { DETECTION_MS, MIN_REPORTERS, REPORT_TIMEOUT_MS } from '#simulator/ceph/failure-reports.ts';
 import type { Cluster } from '../assumptions.ts';
 import { storageHealth } from '../ceph-checks.ts';
 import type { Inventory, Storage } from '../inventory.ts';

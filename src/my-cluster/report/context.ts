@@ -1,5 +1,5 @@
 /** Lookup tables about the cluster, shared by all rows of a report. */
-import type { CompiledRules } from '../../simulator/ha/rules/types.ts';
+import type { CompiledRules } from '#simulator/ha/rules/types.ts';
 import type { Cluster } from '../assumptions.ts';
 import type { Guest, Node, Storage } from '../inventory.ts';
 import { isRead, type Topic } from '../topics.ts';

@@ -1,5 +1,5 @@
 /** Computes each failure's impact on quorum, nodes, networks and storage. Equivalent failures are simulated once. */
-import type { Fault } from '../../simulator/hardware/types.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
 import type { Cluster } from '../assumptions.ts';
 import { type Cable, cablesOf } from '../simulated-copy/cabling.ts';
 import { networkFaults, nodeFaults } from '../simulated-copy/faults.ts';

@@ -1,6 +1,6 @@
 /** Finds the obstacles that keep a guest from starting or being reachable on another node. */
 
-import { LEFTOVER_LOCKS } from '../../simulator/ha/leftover-locks.ts';
+import { LEFTOVER_LOCKS } from '#simulator/ha/leftover-locks.ts';
 import type { Guest, Node, Storage } from '../inventory.ts';
 import { isRead } from '../topics.ts';
 import { type ReportContext, storagesIn } from './context.ts';

@@ -1,9 +1,9 @@
 /** Determines the node on which HA recovers each guest, using the simulator's HA rules and scheduler. */
-import { affineNodes, chooseNode, nodesToAvoid } from '../../simulator/ha/placement/choose.ts';
-import { countServices } from '../../simulator/ha/placement/costs.ts';
-import { compileRules } from '../../simulator/ha/rules/compile.ts';
-import type { CompiledRules, NodeAffinityRule, Rule } from '../../simulator/ha/rules/types.ts';
-import type { ServiceStatus, Sid } from '../../simulator/ha/types.ts';
+import { affineNodes, chooseNode, nodesToAvoid } from '#simulator/ha/placement/choose.ts';
+import { countServices } from '#simulator/ha/placement/costs.ts';
+import { compileRules } from '#simulator/ha/rules/compile.ts';
+import type { CompiledRules, NodeAffinityRule, Rule } from '#simulator/ha/rules/types.ts';
+import type { ServiceStatus, Sid } from '#simulator/ha/types.ts';
 import type { Guest, Inventory } from '../inventory.ts';
 
 export interface Placement {

@@ -1,5 +1,5 @@
 /** The state in which a failed disk leaves its ZFS pools. */
-import { toleratedFailures } from '../../simulator/zfs/vdev/survival.ts';
+import { toleratedFailures } from '#simulator/zfs/vdev/survival.ts';
 import type { Inventory, Pool, Vdev } from '../inventory.ts';
 import { physicalName } from '../resolve/names.ts';
 import type { Failure, Impact } from './types.ts';

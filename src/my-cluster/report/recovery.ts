@@ -1,6 +1,6 @@
 /** Computes the outcome for the guests of nodes that fail or are fenced. */
 
-import { startToAnswerMs } from '../../simulator/guests/lifecycle.ts';
+import { startToAnswerMs } from '#simulator/guests/lifecycle.ts';
 import type { Guest } from '../inventory.ts';
 import { isRead } from '../topics.ts';
 import { type ReportContext, storagesIn } from './context.ts';

@@ -1,5 +1,5 @@
 /** Computes the longest time between two runs of a replication or backup job, which is the most data that is lost. */
-import { nextEvent, readCalendarEvent } from '../../simulator/replication/calendar.ts';
+import { nextEvent, readCalendarEvent } from '#simulator/replication/calendar.ts';
 
 /** The time from which a schedule is evaluated. Any fixed day works. */
 const START_S = Date.UTC(2026, 0, 5) / 1000;

@@ -1,6 +1,6 @@
 /** Gives each node the uplinks and bridges of its network configuration. */
 
-import { name as nameSchema } from '../../course/start/cluster-schema.ts';
+import { name as nameSchema } from '#course/start/cluster-schema.ts';
 import type { Node } from '../inventory.ts';
 import type { PastedNetwork } from '../parse/network-facts.ts';
 import type { Paste } from '../parse/paste.ts';

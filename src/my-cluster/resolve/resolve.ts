@@ -1,6 +1,6 @@
 /** Converts pasted text to a cluster inventory. */
 
-import { parseBoolean } from '../../simulator/settings/values.ts';
+import { parseBoolean } from '#simulator/settings/values.ts';
 import { type Inventory, UNNAMED_CLUSTER } from '../inventory.ts';
 import { parsePaste } from '../parse/parse.ts';
 import { LimitError, type Paste, type Refusal } from '../parse/paste.ts';

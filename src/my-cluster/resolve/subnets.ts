@@ -1,5 +1,5 @@
 /** IPv4 and IPv6 addresses with their prefixes. */
-import { netmask, parseIpv4 } from '../../simulator/hardware/ipv4.ts';
+import { netmask, parseIpv4 } from '#simulator/hardware/ipv4.ts';
 
 export interface Subnet {
   /** The whole address, including its host part. */

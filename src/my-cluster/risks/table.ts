@@ -1,5 +1,5 @@
 /** Traces each bad row of the failure table back to its causes. */
-import { LEFTOVER_LOCKS } from '../../simulator/ha/leftover-locks.ts';
+import { LEFTOVER_LOCKS } from '#simulator/ha/leftover-locks.ts';
 import type { Guest, LocalResource } from '../inventory.ts';
 import { areJobsKnown } from '../report/running.ts';
 import type { DownReason, Outcome, Row, StorageImpact } from '../report/types.ts';

@@ -1,6 +1,6 @@
 /** Finds risks in the quorum votes and corosync links for the cluster report. */
 
-import { consensusMs, tokenMs } from '../../simulator/quorum/timing.ts';
+import { consensusMs, tokenMs } from '#simulator/quorum/timing.ts';
 import type { Cluster } from '../assumptions.ts';
 import type { Node } from '../inventory.ts';
 import type { Row } from '../report/types.ts';

@@ -1,5 +1,5 @@
 /** Describes the outcomes for the guests in one row of the failure table, or in several merged rows. */
-import type { Tone } from '../../course/base/tone.ts';
+import type { Tone } from '#course/base/tone.ts';
 import type { Guest, Inventory, UnsharedDisk } from '../inventory.ts';
 import type { DownReason, Outcome, Row } from '../report/types.ts';
 import { diskLabel } from './disk-text.ts';

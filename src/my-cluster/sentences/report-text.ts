@@ -1,6 +1,6 @@
 /** The parts of the report that the page and the command line share. */
 
-import { type Lang, LOCALES } from '../../i18n/language.ts';
+import { type Lang, LOCALES } from '#i18n/language.ts';
 import type { Cluster } from '../assumptions.ts';
 import { UNNAMED_CLUSTER } from '../inventory.ts';
 import { gapsOf } from '../report/gaps.ts';

@@ -1,4 +1,4 @@
-import { durationText } from '../../i18n/duration.ts';
+import { durationText } from '#i18n/duration.ts';
 import type { ClusterTexts } from './texts.ts';
 
 const HOUR_S = 3600;

@@ -2,10 +2,10 @@
  * Sets up Ceph in the simulated copy of the user's cluster, with the pasted monitors, OSDs and pools or Proxmox VE's
  * defaults.
  */
-import type { CephSpec } from '../../simulator/ceph/spec.ts';
-import type { Fault } from '../../simulator/hardware/types.ts';
-import type { ClusterSpec } from '../../simulator/scenario.ts';
-import { cephPackages, labCeph } from '../../simulator/scenarios/lab-ceph.ts';
+import type { CephSpec } from '#simulator/ceph/spec.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import type { ClusterSpec } from '#simulator/scenario.ts';
+import { cephPackages, labCeph } from '#simulator/scenarios/lab-ceph.ts';
 import type { Cluster } from '../assumptions.ts';
 import type { Inventory, Storage } from '../inventory.ts';
 import type { Failure } from '../report/types.ts';

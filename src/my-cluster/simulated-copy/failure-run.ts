@@ -1,5 +1,5 @@
-import type { SavedRun } from '../../course/run/saved-run.ts';
-import { DEFAULT_SEED } from '../../course/start/start.ts';
+import type { SavedRun } from '#course/run/saved-run.ts';
+import { DEFAULT_SEED } from '#course/start/start.ts';
 import type { Cluster } from '../assumptions.ts';
 import type { Failure } from '../report/types.ts';
 import { faultsOf } from './faults.ts';

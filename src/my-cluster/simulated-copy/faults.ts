@@ -1,5 +1,5 @@
 /** Translates a failure in the report into faults in the simulated copy. */
-import type { Fault } from '../../simulator/hardware/types.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
 import type { Cluster } from '../assumptions.ts';
 import { cablesDown, qdeviceName } from '../report/failures.ts';
 import type { Failure } from '../report/types.ts';

@@ -1,5 +1,5 @@
 /** The commands that bring HA in the simulated copy into the state that the paste shows. */
-import type { SetupEntry } from '../../course/start/start.ts';
+import type { SetupEntry } from '#course/start/start.ts';
 import type { Guest, Inventory } from '../inventory.ts';
 import { uniqueName } from '../resolve/names.ts';
 

@@ -1,9 +1,9 @@
 /** The hosts, networks, disks and corosync configuration of the simulated copy. */
-import { diskName } from '../../simulator/hardware/disk-name.ts';
-import type { Disk } from '../../simulator/hardware/types.ts';
-import type { CorosyncConfig } from '../../simulator/quorum/types.ts';
-import type { ClusterSpec, HostSpec } from '../../simulator/scenario.ts';
-import { LAB, QDEVICE_VERSION } from '../../simulator/scenarios/lab-world.ts';
+import { diskName } from '#simulator/hardware/disk-name.ts';
+import type { Disk } from '#simulator/hardware/types.ts';
+import type { CorosyncConfig } from '#simulator/quorum/types.ts';
+import type { ClusterSpec, HostSpec } from '#simulator/scenario.ts';
+import { LAB, QDEVICE_VERSION } from '#simulator/scenarios/lab-world.ts';
 import type { Cluster } from '../assumptions.ts';
 import type { Guest, Inventory, Node, Pool, Vdev } from '../inventory.ts';
 import { qdeviceName } from '../report/failures.ts';

@@ -1,16 +1,16 @@
 /** A minimal simulated copy of the cluster, with only the parts that determine quorum, fencing and failover time. */
 
-import { DEFAULT_SEED } from '../../course/start/start.ts';
-import { clusterSubsystems, type World } from '../../simulator/cluster.ts';
-import type { Fault } from '../../simulator/hardware/types.ts';
-import { createEngine, type Engine } from '../../simulator/kernel/engine.ts';
-import { memoize } from '../../simulator/kernel/memoize.ts';
-import { cloneWorld } from '../../simulator/kernel/simulation.ts';
-import type { Subsystem } from '../../simulator/kernel/types.ts';
-import { startUnit } from '../../simulator/os/units.ts';
-import { consensusMs, DEVICE_SYNC_TIMEOUT_MS, tokenMs } from '../../simulator/quorum/timing.ts';
-import { isQuorate, isRegrouping, shownRing } from '../../simulator/quorum/views.ts';
-import { type ClusterSpec, createWorld } from '../../simulator/scenario.ts';
+import { DEFAULT_SEED } from '#course/start/start.ts';
+import { clusterSubsystems, type World } from '#simulator/cluster.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import { createEngine, type Engine } from '#simulator/kernel/engine.ts';
+import { memoize } from '#simulator/kernel/memoize.ts';
+import { cloneWorld } from '#simulator/kernel/simulation.ts';
+import type { Subsystem } from '#simulator/kernel/types.ts';
+import { startUnit } from '#simulator/os/units.ts';
+import { consensusMs, DEVICE_SYNC_TIMEOUT_MS, tokenMs } from '#simulator/quorum/timing.ts';
+import { isQuorate, isRegrouping, shownRing } from '#simulator/quorum/views.ts';
+import { type ClusterSpec, createWorld } from '#simulator/scenario.ts';
 import type { Cluster } from '../assumptions.ts';
 import type { Guest, Inventory } from '../inventory.ts';
 import { qdeviceName } from '../report/failures.ts';

@@ -2,7 +2,7 @@
  * The networks in the simulated copy of the user's cluster. The report page lists them too, so this module imports no
  * simulator code.
  */
-import type { NetworkSpec } from '../../simulator/scenario.ts';
+import type { NetworkSpec } from '#simulator/scenario.ts';
 import type { Cluster } from '../assumptions.ts';
 import { type Cable, cablesOf } from './cabling.ts';
 

@@ -1,5 +1,5 @@
 /** The storage servers of the simulated copy. Every kind of external storage is an NFS export there. */
-import type { ClusterSpec, HostSpec } from '../../simulator/scenario.ts';
+import type { ClusterSpec, HostSpec } from '#simulator/scenario.ts';
 import type { Cluster } from '../assumptions.ts';
 import type { Inventory, Storage } from '../inventory.ts';
 import { qdeviceName } from '../report/failures.ts';

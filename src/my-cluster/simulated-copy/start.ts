@@ -3,8 +3,8 @@
  * in the commands has been validated by the inventory's schema.
  */
 
-import type { GuestSpec, Start } from '../../course/start/start.ts';
-import type { ClusterSpec } from '../../simulator/scenario.ts';
+import type { GuestSpec, Start } from '#course/start/start.ts';
+import type { ClusterSpec } from '#simulator/scenario.ts';
 import type { Cluster } from '../assumptions.ts';
 import type { Guest, Inventory, Pool, Storage, Vdev } from '../inventory.ts';
 import { qdeviceName } from '../report/failures.ts';

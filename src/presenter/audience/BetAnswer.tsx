@@ -1,10 +1,10 @@
 /** Reveals on a slide the answer to "the bet", the audience's guess at the example VM's downtime after a power cut. */
-import type { PowerCut } from '../../course/exercise/facts/power-cut.ts';
-import { spanText } from '../../i18n/duration.ts';
-import { downtimeAnswers } from '../../widgets/study/bet/downtime-ranges.ts';
-import { LetteredAnswers } from '../../widgets/study/pictures/LetteredAnswers.tsx';
-import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
+import type { PowerCut } from '#course/exercise/facts/power-cut.ts';
+import { spanText } from '#i18n/duration.ts';
+import { downtimeAnswers } from '#widgets/study/bet/downtime-ranges.ts';
+import { LetteredAnswers } from '#widgets/study/pictures/LetteredAnswers.tsx';
+import { withErrorBoundary } from '#widgets/ui/frame/ErrorBoundary.tsx';
+import { useLang } from '#widgets/ui/frame/lang.ts';
 import { demoResult } from '../demo/demo-result.ts';
 import { resultTexts } from '../demo/result-texts.ts';
 

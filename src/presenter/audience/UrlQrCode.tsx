@@ -1,8 +1,8 @@
 /** Shows a URL as a QR code for the audience. */
 
-import { QrCode } from '../../widgets/ui/drawings/QrCode.tsx';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
-import { reachOf } from '../../widgets/ui/frame/public-address.ts';
+import { QrCode } from '#widgets/ui/drawings/QrCode.tsx';
+import { useLang } from '#widgets/ui/frame/lang.ts';
+import { reachOf } from '#widgets/ui/frame/public-address.ts';
 import { presenterTexts } from '../texts.ts';
 import { publicUrlTexts, readableUrl } from './audience-address.ts';
 

@@ -1,9 +1,9 @@
 /** Checks whether the audience can reach the course's URL, judging by the URL alone. No request is sent. */
-import de from '../../../content/i18n/audience-address.de.json' with { type: 'json' };
-import en from '../../../content/i18n/audience-address.en.json' with { type: 'json' };
-import type { Lang } from '../../i18n/language.ts';
-import { textsFor } from '../../i18n/texts.ts';
-import { parsePublicAddress, reachOf } from '../../widgets/ui/frame/public-address.ts';
+import de from '#content/i18n/audience-address.de.json' with { type: 'json' };
+import en from '#content/i18n/audience-address.en.json' with { type: 'json' };
+import type { Lang } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
+import { parsePublicAddress, reachOf } from '#widgets/ui/frame/public-address.ts';
 import type { ChecklistStatus } from '../preparation/ChecklistItem.tsx';
 
 export const publicUrlTexts = (lang: Lang) => textsFor(lang, { de, en });

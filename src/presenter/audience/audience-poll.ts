@@ -1,6 +1,6 @@
 /** Finds the current slide's audience question, so that the speaker can link to it or copy it into a poll. */
-import type { DemoPlayback } from '../../widgets/activities/demo/demo-playback.ts';
-import { asksAudience, planOnPage } from '../../widgets/activities/demo/page-plan.ts';
+import type { DemoPlayback } from '#widgets/activities/demo/demo-playback.ts';
+import { asksAudience, planOnPage } from '#widgets/activities/demo/page-plan.ts';
 
 /** The live demo's question, if this deck asks it. See `DemoQuestion.astro`. */
 export function demoQuestion(): HTMLTemplateElement | null {

@@ -1,11 +1,11 @@
 /** The URL at which the audience can open a slide's content. */
 
-import type { Lang } from '../../i18n/language.ts';
-import type { DemoPlayback } from '../../widgets/activities/demo/demo-playback.ts';
-import { partsInAddress } from '../../widgets/ui/frame/address.ts';
-import { fragmentTo } from '../../widgets/ui/frame/fragment.ts';
-import { pagePath } from '../../widgets/ui/frame/page-path.ts';
-import { publicAddress } from '../../widgets/ui/frame/public-address.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { DemoPlayback } from '#widgets/activities/demo/demo-playback.ts';
+import { partsInAddress } from '#widgets/ui/frame/address.ts';
+import { fragmentTo } from '#widgets/ui/frame/fragment.ts';
+import { pagePath } from '#widgets/ui/frame/page-path.ts';
+import { publicAddress } from '#widgets/ui/frame/public-address.ts';
 import { QUESTIONS_PAGE } from '../slides.ts';
 import { questionOn } from './audience-poll.ts';
 

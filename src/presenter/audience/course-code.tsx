@@ -3,10 +3,10 @@
  * browser knows that URL.
  */
 import { render } from 'preact';
-import type { Lang } from '../../i18n/language.ts';
-import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
-import { pagePath } from '../../widgets/ui/frame/page-path.ts';
-import { publicAddress, reachOf } from '../../widgets/ui/frame/public-address.ts';
+import type { Lang } from '#i18n/language.ts';
+import { withErrorBoundary } from '#widgets/ui/frame/ErrorBoundary.tsx';
+import { pagePath } from '#widgets/ui/frame/page-path.ts';
+import { publicAddress, reachOf } from '#widgets/ui/frame/public-address.ts';
 import { readableUrl } from './audience-address.ts';
 import { UrlQrCode } from './UrlQrCode.tsx';
 

@@ -1,5 +1,5 @@
 /** The part of a link that opens a quiz question of an own deck on the audience's page. */
-import { fragmentTo, parseFragment, readPart, trimPunctuation } from '../../widgets/ui/frame/fragment.ts';
+import { fragmentTo, parseFragment, readPart, trimPunctuation } from '#widgets/ui/frame/fragment.ts';
 
 const PART = 'question';
 

@@ -1,6 +1,6 @@
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { EventState } from '../../widgets/study/pictures/PictureStage.tsx';
+import type { EventState } from '#widgets/study/pictures/PictureStage.tsx';
 
 /** Tells a slide's picture question whether to play its animation: only on the first reveal step, and never in print. */
 export function useEventState(element: RefObject<Element>): EventState {

@@ -1,13 +1,13 @@
 /** The deck builder: the deck on one side, and what to add or edit on the other. */
 import { Plus } from 'lucide-preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import '../../widgets/ui/controls/fields.css';
-import type { FileProblem } from '../../course/files/problem.ts';
-import { clockText } from '../../i18n/duration.ts';
-import { saveJsonFile } from '../../widgets/ui/browser/save-file.ts';
-import { Button } from '../../widgets/ui/controls/Button.tsx';
-import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
-import { pagePath } from '../../widgets/ui/frame/page-path.ts';
+import '#widgets/ui/controls/fields.css';
+import type { FileProblem } from '#course/files/problem.ts';
+import { clockText } from '#i18n/duration.ts';
+import { saveJsonFile } from '#widgets/ui/browser/save-file.ts';
+import { Button } from '#widgets/ui/controls/Button.tsx';
+import { withErrorBoundary } from '#widgets/ui/frame/ErrorBoundary.tsx';
+import { pagePath } from '#widgets/ui/frame/page-path.ts';
 import { DECK_FILE, type DeckSlide, LIMITS } from '../custom/deck.ts';
 import { addFormerSlides } from '../custom/former-slides.ts';
 import { deckProblemText } from '../custom/problem-text.ts';

@@ -1,7 +1,7 @@
 /** Chooses, names, adds, duplicates and deletes decks. */
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { Confirm } from '../../widgets/ui/controls/Confirm.tsx';
-import { Select } from '../../widgets/ui/controls/Select.tsx';
+import { Confirm } from '#widgets/ui/controls/Confirm.tsx';
+import { Select } from '#widgets/ui/controls/Select.tsx';
 import { type CustomDeck, EMPTY_DECK, LIMITS } from '../custom/deck.ts';
 import type { Props } from './context.ts';
 import { addDeck } from './deck-library.ts';

@@ -1,8 +1,8 @@
 /** Edits the steps of a recorded demo and checks that they still play as recorded. */
 import { X } from 'lucide-preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { commandOf, type RecordedStep, WAIT_MS_MAX } from '../../course/demo/recording.ts';
-import type { ChangedStep, ReplayedStep } from '../../course/demo/verify-recording.ts';
+import { commandOf, type RecordedStep, WAIT_MS_MAX } from '#course/demo/recording.ts';
+import type { ChangedStep, ReplayedStep } from '#course/demo/verify-recording.ts';
 import { describeChangedSteps } from '../custom/changed-text.ts';
 import type { SlideOf } from '../custom/deck.ts';
 import { TaskStatus } from '../custom/TaskStatus.tsx';

@@ -1,10 +1,10 @@
 /** The fields for an exercise slide's target: its link, a drill's case number or a custom exercise's file. */
 import { useId, useState } from 'preact/hooks';
-import { parseCase } from '../../course/drill/case-number.ts';
-import { fileNameOf } from '../../course/files/file-name.ts';
-import { saveFile } from '../../widgets/ui/browser/save-file.ts';
-import { CopyButton } from '../../widgets/ui/frame/CopyButton.tsx';
-import { publicAddress, reachOf } from '../../widgets/ui/frame/public-address.ts';
+import { parseCase } from '#course/drill/case-number.ts';
+import { fileNameOf } from '#course/files/file-name.ts';
+import { saveFile } from '#widgets/ui/browser/save-file.ts';
+import { CopyButton } from '#widgets/ui/frame/CopyButton.tsx';
+import { publicAddress, reachOf } from '#widgets/ui/frame/public-address.ts';
 import { LIMITS, type SlideOf } from '../custom/deck.ts';
 import { isScannable } from '../custom/ExerciseBody.tsx';
 import { exercisePath } from '../custom/exercise-path.ts';

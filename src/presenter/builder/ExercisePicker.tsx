@@ -1,11 +1,11 @@
 /** Lists labs, drills and custom exercises to add as exercise slides. */
 import { useMemo } from 'preact/hooks';
-import { caseNumberOf } from '../../course/drill/case-number.ts';
-import type { TicketSummary } from '../../course/drill/tickets.ts';
-import { INCIDENT_MINUTES } from '../../course/exam/blueprint.ts';
-import { ownExercises } from '../../widgets/ui/files/document-store.ts';
-import { pagePath } from '../../widgets/ui/frame/page-path.ts';
-import { useModule } from '../../widgets/ui/frame/useModule.ts';
+import { caseNumberOf } from '#course/drill/case-number.ts';
+import type { TicketSummary } from '#course/drill/tickets.ts';
+import { INCIDENT_MINUTES } from '#course/exam/blueprint.ts';
+import { ownExercises } from '#widgets/ui/files/document-store.ts';
+import { pagePath } from '#widgets/ui/frame/page-path.ts';
+import { useModule } from '#widgets/ui/frame/useModule.ts';
 import { type ExerciseTarget, LIMITS } from '../custom/deck.ts';
 import type { ExerciseOffer, Props } from './context.ts';
 import { newSlideId } from './edit.ts';

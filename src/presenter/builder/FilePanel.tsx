@@ -1,9 +1,9 @@
 /** The deck builder's panel for exporting and importing decks. An invalid file changes nothing. */
 import { useRef, useState } from 'preact/hooks';
-import { Button } from '../../widgets/ui/controls/Button.tsx';
-import { FileDrop } from '../../widgets/ui/files/FileDrop.tsx';
-import { readText } from '../../widgets/ui/files/read-text.ts';
-import { pagePath } from '../../widgets/ui/frame/page-path.ts';
+import { Button } from '#widgets/ui/controls/Button.tsx';
+import { FileDrop } from '#widgets/ui/files/FileDrop.tsx';
+import { readText } from '#widgets/ui/files/read-text.ts';
+import { pagePath } from '#widgets/ui/frame/page-path.ts';
 import { DECK_FILE, parseDeck } from '../custom/deck.ts';
 import { deckProblemText } from '../custom/problem-text.ts';
 import { exportDeck } from '../custom/saved-deck.ts';

@@ -1,7 +1,7 @@
 /** The deck's images: upload, describe, put on the open slide, remove. */
 import { X } from 'lucide-preact';
 import { useState } from 'preact/hooks';
-import { FileDrop } from '../../widgets/ui/files/FileDrop.tsx';
+import { FileDrop } from '#widgets/ui/files/FileDrop.tsx';
 import { type CustomDeck, type DeckImage, IMAGE_TYPES, LIMITS } from '../custom/deck.ts';
 import type { Props } from './context.ts';
 import { withImage, withImageOn } from './edit.ts';

@@ -1,5 +1,5 @@
 /** The course's slides by part. Ticking one adds it to the deck. */
-import { clockText } from '../../i18n/duration.ts';
+import { clockText } from '#i18n/duration.ts';
 import type { SlideInfo } from '../slides.ts';
 import { Thumbnail } from '../Thumbnail.tsx';
 import { presenterTexts } from '../texts.ts';

@@ -1,6 +1,6 @@
 /** Chooses which steps of the course's live demo a custom deck shows, and their layout. */
-import { chosenIndexes, type DemoLayout } from '../../course/demo/plan.ts';
-import { Checkbox } from '../../widgets/ui/controls/Checkbox.tsx';
+import { chosenIndexes, type DemoLayout } from '#course/demo/plan.ts';
+import { Checkbox } from '#widgets/ui/controls/Checkbox.tsx';
 import { LIMITS, type SlideOf } from '../custom/deck.ts';
 import { LayoutSelect } from '../demo/LayoutSelect.tsx';
 import { demoStepTexts } from '../demo/texts.ts';

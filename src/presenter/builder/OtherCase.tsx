@@ -1,12 +1,12 @@
 /** Renders the deck builder's buttons that swap a slide's picture question for the next variant of a difficulty. */
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { idOfKey } from '../../course/quiz/key.ts';
-import { caseKey, casesOf, type PictureEntry } from '../../course/quiz/pictures/entry.ts';
-import type { CaseLevel } from '../../course/quiz/pictures/family.ts';
-import { loadCases, loadPictureEntries } from '../../widgets/study/quiz/load-bank.ts';
-import { Button } from '../../widgets/ui/controls/Button.tsx';
-import { loadWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
+import { idOfKey } from '#course/quiz/key.ts';
+import { caseKey, casesOf, type PictureEntry } from '#course/quiz/pictures/entry.ts';
+import type { CaseLevel } from '#course/quiz/pictures/family.ts';
+import { loadCases, loadPictureEntries } from '#widgets/study/quiz/load-bank.ts';
+import { Button } from '#widgets/ui/controls/Button.tsx';
+import { loadWithRetry } from '#widgets/ui/frame/import-with-retry.ts';
 import type { SlideOf } from '../custom/deck.ts';
 import type { Props } from './context.ts';
 import { withSlide } from './edit.ts';

@@ -1,13 +1,13 @@
 /** The quiz questions of a part of the course, to add as slides. */
 import { useEffect, useId, useState } from 'preact/hooks';
-import { moduleOfKey } from '../../course/quiz/key.ts';
-import type { LocalQuestion } from '../../course/quiz/local-question.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { pictureTexts } from '../../widgets/study/pictures/texts.ts';
-import { loadBank, loadPictureEntries, loadQuestions } from '../../widgets/study/quiz/load-bank.ts';
-import { Select } from '../../widgets/ui/controls/Select.tsx';
-import { loadWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
-import { InlineMarkdown } from '../../widgets/ui/text/InlineMarkdown.tsx';
+import { moduleOfKey } from '#course/quiz/key.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
+import type { Lang } from '#i18n/language.ts';
+import { pictureTexts } from '#widgets/study/pictures/texts.ts';
+import { loadBank, loadPictureEntries, loadQuestions } from '#widgets/study/quiz/load-bank.ts';
+import { Select } from '#widgets/ui/controls/Select.tsx';
+import { loadWithRetry } from '#widgets/ui/frame/import-with-retry.ts';
+import { InlineMarkdown } from '#widgets/ui/text/InlineMarkdown.tsx';
 import type { Props } from './context.ts';
 import { newSlideId, withoutSlide } from './edit.ts';
 

@@ -1,8 +1,8 @@
 /** Turns a run from the sandbox into a demo slide. */
 import { useEffect, useState } from 'preact/hooks';
-import { partInAddress, writePart } from '../../widgets/ui/frame/address.ts';
-import { parseFragment, readPart, trimPunctuation } from '../../widgets/ui/frame/fragment.ts';
-import { pagePath } from '../../widgets/ui/frame/page-path.ts';
+import { partInAddress, writePart } from '#widgets/ui/frame/address.ts';
+import { parseFragment, readPart, trimPunctuation } from '#widgets/ui/frame/fragment.ts';
+import { pagePath } from '#widgets/ui/frame/page-path.ts';
 import { LIMITS } from '../custom/deck.ts';
 import { TaskStatus } from '../custom/TaskStatus.tsx';
 import { useDemoTask } from '../custom/useDemoTask.ts';

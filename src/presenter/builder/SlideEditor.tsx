@@ -1,8 +1,8 @@
 /** The fields of the selected slide, beside its preview. */
 
 import { useMemo, useState } from 'preact/hooks';
-import { isPictureKey } from '../../course/quiz/key.ts';
-import { announced } from '../../widgets/ui/announce/announced.ts';
+import { isPictureKey } from '#course/quiz/key.ts';
+import { announced } from '#widgets/ui/announce/announced.ts';
 import { type DeckSlide, LIMITS, type SlideOf } from '../custom/deck.ts';
 import { DEMO_SLIDE } from '../custom/demo-plan.ts';
 import type { Fit } from '../custom/FittedBody.tsx';

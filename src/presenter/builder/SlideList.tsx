@@ -1,7 +1,7 @@
 /** The deck builder's list of slides, in which they can be selected, reordered and removed. */
 import { ArrowDown, ArrowUp, X } from 'lucide-preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { clockText } from '../../i18n/duration.ts';
+import { clockText } from '#i18n/duration.ts';
 import { CustomSlideSheet } from '../custom/CustomSlideSheet.tsx';
 import type { DeckSlide } from '../custom/deck.ts';
 import type { Fit } from '../custom/FittedBody.tsx';

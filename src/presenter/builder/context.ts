@@ -1,7 +1,7 @@
 /** Types and helpers shared by the deck builder's components. */
-import type { TicketSummary } from '../../course/drill/tickets.ts';
-import type { Questions } from '../../course/quiz/round.ts';
-import type { Lang } from '../../i18n/language.ts';
+import type { TicketSummary } from '#course/drill/tickets.ts';
+import type { Questions } from '#course/quiz/round.ts';
+import type { Lang } from '#i18n/language.ts';
 import { titleOf } from '../custom/CustomSlideSheet.tsx';
 import type { DeckSlide } from '../custom/deck.ts';
 import { questionNumberOf } from '../custom/questions.ts';

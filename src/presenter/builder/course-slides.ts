@@ -1,6 +1,6 @@
 /** The course's slides, read from the hidden deck on the builder's page. */
 import lists from 'virtual:exercise-demo-lists';
-import { planOfDeck } from '../../course/demo/plan.ts';
+import { planOfDeck } from '#course/demo/plan.ts';
 import type { DeckSlide } from '../custom/deck.ts';
 import { DEMO_SLIDE } from '../custom/demo-plan.ts';
 import type { SlideInfo } from '../slides.ts';

@@ -1,7 +1,7 @@
 /** The earlier and the undone states of the decks. They are kept in this tab's storage, and so survive a reload. */
 import * as z from 'zod/mini';
-import { parseJson } from '../../course/base/json.ts';
-import { readSessionStorage, writeSessionStorage } from '../../widgets/ui/browser/web-storage.ts';
+import { parseJson } from '#course/base/json.ts';
+import { readSessionStorage, writeSessionStorage } from '#widgets/ui/browser/web-storage.ts';
 import { type CustomDeck, isWithinLimits } from '../custom/deck.ts';
 
 const KEY = 'quorate-deck-history';

@@ -1,5 +1,5 @@
 /** Adds custom decks to the browser's storage under unique names, and detects duplicates. */
-import { fingerprintOf } from '../../course/base/fingerprint.ts';
+import { fingerprintOf } from '#course/base/fingerprint.ts';
 import { type CustomDeck, LIMITS } from '../custom/deck.ts';
 import { withShownLook } from '../custom/deck-look.ts';
 import { loadDeck, newDeckId, saveDeck } from '../custom/saved-deck.ts';

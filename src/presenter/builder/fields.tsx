@@ -1,15 +1,15 @@
 /** The builder's form fields and icon buttons. */
 import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
-import { readDuration } from '../../availability/notation/duration.ts';
-import { hoursOf } from '../../availability/notation/time-unit.ts';
-import { clockText } from '../../i18n/duration.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { announced } from '../../widgets/ui/announce/announced.ts';
-import { sharedTexts } from '../../widgets/ui/controls/texts.ts';
-import { useDraft } from '../../widgets/ui/controls/useDraft.ts';
-import { StatusIcon, type Tone } from '../../widgets/ui/drawings/StatusIcon.tsx';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
+import { readDuration } from '#availability/notation/duration.ts';
+import { hoursOf } from '#availability/notation/time-unit.ts';
+import { clockText } from '#i18n/duration.ts';
+import type { Lang } from '#i18n/language.ts';
+import { announced } from '#widgets/ui/announce/announced.ts';
+import { sharedTexts } from '#widgets/ui/controls/texts.ts';
+import { useDraft } from '#widgets/ui/controls/useDraft.ts';
+import { StatusIcon, type Tone } from '#widgets/ui/drawings/StatusIcon.tsx';
+import { useLang } from '#widgets/ui/frame/lang.ts';
 import { deckTexts } from '../custom/texts.ts';
 
 interface TextProps {

@@ -1,7 +1,7 @@
 /** Turns a chosen file into a data URL. It is only ever shown in an <img>, where an SVG can neither run nor load anything. */
-import type { Lang } from '../../i18n/language.ts';
-import { readText } from '../../widgets/ui/files/read-text.ts';
-import { fileTexts } from '../../widgets/ui/files/texts.ts';
+import type { Lang } from '#i18n/language.ts';
+import { readText } from '#widgets/ui/files/read-text.ts';
+import { fileTexts } from '#widgets/ui/files/texts.ts';
 import { IMAGE_TYPES, LIMITS } from '../custom/deck.ts';
 import { deckTexts } from '../custom/texts.ts';
 

@@ -1,8 +1,8 @@
 /** The deck being edited. Every change is saved at once and can be undone, also after a reload. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { FileProblem } from '../../course/files/problem.ts';
-import { onStorageChange, readStorage, writeStorage } from '../../widgets/ui/browser/web-storage.ts';
-import { refusedEntries } from '../../widgets/ui/frame/unsaved.ts';
+import type { FileProblem } from '#course/files/problem.ts';
+import { onStorageChange, readStorage, writeStorage } from '#widgets/ui/browser/web-storage.ts';
+import { refusedEntries } from '#widgets/ui/frame/unsaved.ts';
 import { type CustomDeck, EMPTY_DECK, isWithinLimits } from '../custom/deck.ts';
 import { loadDeck, newDeckId, saveDeck } from '../custom/saved-deck.ts';
 import { customDecks, DECK_LIST_KEY, type ListedDeck, listDecks } from '../custom/storage.ts';

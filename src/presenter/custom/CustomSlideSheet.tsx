@@ -1,9 +1,9 @@
 /** Renders the content of a slide that the presenter has created. */
 import type { ComponentChildren } from 'preact';
-import type { Questions } from '../../course/quiz/round.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
-import { plain } from '../../widgets/ui/text/backticks.ts';
+import type { Questions } from '#course/quiz/round.ts';
+import type { Lang } from '#i18n/language.ts';
+import { useLang } from '#widgets/ui/frame/lang.ts';
+import { plain } from '#widgets/ui/text/backticks.ts';
 import { storedPresenter } from '../details/stored-details.ts';
 import type { DeckSlide, SlideOf } from './deck.ts';
 import { ExerciseBody } from './ExerciseBody.tsx';

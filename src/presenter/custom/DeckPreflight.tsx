@@ -1,6 +1,6 @@
 /** The pre-flight check of a custom deck: replays each recorded demo. */
 import { useMemo, useState } from 'preact/hooks';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
+import { useLang } from '#widgets/ui/frame/lang.ts';
 import { ChecklistItem } from '../preparation/ChecklistItem.tsx';
 import { presenterTexts } from '../texts.ts';
 import { describeChangedSteps } from './changed-text.ts';

@@ -1,9 +1,9 @@
 /** The body of an exercise slide: the task, its duration, and a QR code and link to the exercise. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { QrCode } from '../../widgets/ui/drawings/QrCode.tsx';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
-import { pagePath } from '../../widgets/ui/frame/page-path.ts';
-import { publicAddress } from '../../widgets/ui/frame/public-address.ts';
+import { QrCode } from '#widgets/ui/drawings/QrCode.tsx';
+import { useLang } from '#widgets/ui/frame/lang.ts';
+import { pagePath } from '#widgets/ui/frame/page-path.ts';
+import { publicAddress } from '#widgets/ui/frame/public-address.ts';
 import { readableUrl } from '../audience/audience-address.ts';
 import type { SlideOf } from './deck.ts';
 import { exercisePath } from './exercise-path.ts';

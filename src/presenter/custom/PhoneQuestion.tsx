@@ -1,11 +1,11 @@
 /** A quiz question of an own deck, as the audience answers it on a phone. The answer is neither sent nor saved. */
 import { render } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Answer } from '../../course/quiz/grade.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { QuestionForm } from '../../widgets/study/quiz/QuestionForm.tsx';
-import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
+import type { Answer } from '#course/quiz/grade.ts';
+import type { Lang } from '#i18n/language.ts';
+import { QuestionForm } from '#widgets/study/quiz/QuestionForm.tsx';
+import { withErrorBoundary } from '#widgets/ui/frame/ErrorBoundary.tsx';
+import { useLang } from '#widgets/ui/frame/lang.ts';
 import type { LinkedQuestion } from '../audience/question-link.ts';
 import { SLIDE_SEED } from './questions.ts';
 import { deckTexts } from './texts.ts';

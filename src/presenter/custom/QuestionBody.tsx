@@ -1,14 +1,14 @@
 /** A quiz question on a slide. Its answer is the slide's one reveal step. */
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
-import type { LocalQuestion, PictureQuestion } from '../../course/quiz/local-question.ts';
-import { shownOrder } from '../../course/quiz/shuffle.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { optionLetter } from '../../widgets/study/pictures/LetteredAnswers.tsx';
-import { LetteredPicture } from '../../widgets/study/pictures/LetteredPicture.tsx';
-import { valueText } from '../../widgets/study/quiz/model.ts';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
-import { InlineMarkdown } from '../../widgets/ui/text/InlineMarkdown.tsx';
+import type { LocalQuestion, PictureQuestion } from '#course/quiz/local-question.ts';
+import { shownOrder } from '#course/quiz/shuffle.ts';
+import type { Lang } from '#i18n/language.ts';
+import { optionLetter } from '#widgets/study/pictures/LetteredAnswers.tsx';
+import { LetteredPicture } from '#widgets/study/pictures/LetteredPicture.tsx';
+import { valueText } from '#widgets/study/quiz/model.ts';
+import { useLang } from '#widgets/ui/frame/lang.ts';
+import { InlineMarkdown } from '#widgets/ui/text/InlineMarkdown.tsx';
 import { useEventState } from '../audience/useEventState.ts';
 import { SLIDE_SEED } from './questions.ts';
 import { deckTexts } from './texts.ts';

@@ -1,9 +1,9 @@
 /** A recorded demo in the same player as the course's live demo. */
 import { useMemo } from 'preact/hooks';
-import { fingerprintOf } from '../../course/base/fingerprint.ts';
-import { planOfRecording, playableSteps } from '../../course/demo/recording.ts';
-import Demo from '../../widgets/activities/demo/Demo.tsx';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
+import { fingerprintOf } from '#course/base/fingerprint.ts';
+import { planOfRecording, playableSteps } from '#course/demo/recording.ts';
+import Demo from '#widgets/activities/demo/Demo.tsx';
+import { useLang } from '#widgets/ui/frame/lang.ts';
 import type { SlideOf } from './deck.ts';
 
 export function RecordedDemo({ slide }: { readonly slide: SlideOf<'demo'> }) {

@@ -1,6 +1,6 @@
-import { hasRecordedState, type RecordedStep } from '../../course/demo/recording.ts';
-import type { ChangedStep } from '../../course/demo/verify-recording.ts';
-import type { Lang } from '../../i18n/language.ts';
+import { hasRecordedState, type RecordedStep } from '#course/demo/recording.ts';
+import type { ChangedStep } from '#course/demo/verify-recording.ts';
+import type { Lang } from '#i18n/language.ts';
 import { demoStepTexts } from '../demo/texts.ts';
 import { deckTexts } from './texts.ts';
 

@@ -1,17 +1,17 @@
 /** The schema of a presenter's custom deck, as saved in the browser and in exported files. */
 import * as z from 'zod/mini';
-import { LAYOUTS } from '../../course/demo/plan.ts';
-import { recordedStep, STEPS_MAX } from '../../course/demo/recording.ts';
-import type { FileProblem } from '../../course/files/problem.ts';
+import { LAYOUTS } from '#course/demo/plan.ts';
+import { recordedStep, STEPS_MAX } from '#course/demo/recording.ts';
+import type { FileProblem } from '#course/files/problem.ts';
 import {
   declaredFileKind,
   type FileFormat,
   parseFields,
   readVersioned,
   writeVersioned,
-} from '../../course/files/versioned.ts';
-import { parseStart } from '../../course/start/schema.ts';
-import type { Start } from '../../course/start/start.ts';
+} from '#course/files/versioned.ts';
+import { parseStart } from '#course/start/schema.ts';
+import type { Start } from '#course/start/start.ts';
 import { migrateVersion1 } from './version-1.ts';
 
 export const DECK_FILE: FileFormat = { format: 'quorate-deck', version: 3, bytesMax: 3_000_000 };

@@ -1,7 +1,7 @@
 /** The demos of a custom deck, for the parts of the page that play, check or print them. */
 import { signal } from '@preact/signals';
-import type { DemoPlan } from '../../course/demo/plan.ts';
-import { customDemoPlan } from '../../widgets/activities/demo/page-plan.ts';
+import type { DemoPlan } from '#course/demo/plan.ts';
+import { customDemoPlan } from '#widgets/activities/demo/page-plan.ts';
 import type { DeckSlide, SlideOf } from './deck.ts';
 
 /** The course's slide with the live demo. */

@@ -1,21 +1,21 @@
 /** Records and checks demos. It needs the whole simulator, so pages import it on demand. */
 
-import type { Task } from '../../course/base/task.ts';
-import { recordSteps } from '../../course/demo/record-steps.ts';
+import type { Task } from '#course/base/task.ts';
+import { recordSteps } from '#course/demo/record-steps.ts';
 import {
   type ChangedStep,
   type ReplayedStep,
   replayRecording,
   verifyRecording,
-} from '../../course/demo/verify-recording.ts';
-import { checkEntries } from '../../course/run/replay.ts';
-import { readRun } from '../../course/run/saved-run.ts';
-import { type Start, toStart } from '../../course/start/start.ts';
-import '../../shell/programs/index.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { buildCluster, openSessions } from '../../widgets/workbench/scene/cluster-scene.ts';
-import { isLimitProblem, limitText } from '../../widgets/workbench/scene/notice-text.ts';
-import { sceneTexts } from '../../widgets/workbench/scene/texts.ts';
+} from '#course/demo/verify-recording.ts';
+import { checkEntries } from '#course/run/replay.ts';
+import { readRun } from '#course/run/saved-run.ts';
+import { type Start, toStart } from '#course/start/start.ts';
+import '#shell/programs/index.ts';
+import type { Lang } from '#i18n/language.ts';
+import { buildCluster, openSessions } from '#widgets/workbench/scene/cluster-scene.ts';
+import { isLimitProblem, limitText } from '#widgets/workbench/scene/notice-text.ts';
+import { sceneTexts } from '#widgets/workbench/scene/texts.ts';
 import type { SlideOf } from './deck.ts';
 import { actionText } from './step-action.ts';
 import { deckTexts } from './texts.ts';

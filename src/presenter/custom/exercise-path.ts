@@ -1,7 +1,7 @@
-import type { Lang } from '../../i18n/language.ts';
-import { exerciseLink } from '../../widgets/activities/shared-exercise/link-and-messages.ts';
-import { casePath } from '../../widgets/ui/frame/case-path.ts';
-import { pagePath } from '../../widgets/ui/frame/page-path.ts';
+import type { Lang } from '#i18n/language.ts';
+import { exerciseLink } from '#widgets/activities/shared-exercise/link-and-messages.ts';
+import { casePath } from '#widgets/ui/frame/case-path.ts';
+import { pagePath } from '#widgets/ui/frame/page-path.ts';
 import type { ExerciseTarget } from './deck.ts';
 
 /** Returns the URL at which the audience opens the exercise, without the origin. */

@@ -1,6 +1,6 @@
 /** Parses the Markdown of a slide, with work that stays in proportion to the length of the text. */
 import MarkdownIt, { type Token } from 'markdown-it';
-import { intern } from '../../simulator/kernel/memoize.ts';
+import { intern } from '#simulator/kernel/memoize.ts';
 
 /**
  * The maximum number of table cells. The parser fills in missing cells, so a short text could produce a table that

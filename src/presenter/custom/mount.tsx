@@ -1,11 +1,11 @@
 /** Adds a custom deck's slides and notes to the page that holds the course's slides. */
 import { render } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Questions } from '../../course/quiz/round.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
-import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
+import type { Questions } from '#course/quiz/round.ts';
+import type { Lang } from '#i18n/language.ts';
+import { withErrorBoundary } from '#widgets/ui/frame/ErrorBoundary.tsx';
+import { importWithRetry } from '#widgets/ui/frame/import-with-retry.ts';
+import { useLang } from '#widgets/ui/frame/lang.ts';
 import { questionFragment } from '../audience/question-link.ts';
 import type { DeckLook } from '../details/stored-details.ts';
 import { type CustomSlide, CustomSlideSheet, titleOf } from './CustomSlideSheet.tsx';

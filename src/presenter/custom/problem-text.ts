@@ -1,9 +1,9 @@
 /**
  * Describes why a deck cannot be opened. Where possible, the message names the slide instead of the path in the file.
  */
-import type { FileProblem } from '../../course/files/problem.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { fileProblemText } from '../../widgets/ui/files/texts.ts';
+import type { FileProblem } from '#course/files/problem.ts';
+import type { Lang } from '#i18n/language.ts';
+import { fileProblemText } from '#widgets/ui/files/texts.ts';
 import { LIMITS } from './deck.ts';
 import { deckTexts } from './texts.ts';
 

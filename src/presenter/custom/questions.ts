@@ -1,8 +1,8 @@
 /** The quiz questions of an own deck: their numbers, their texts and the order of their options. */
-import { moduleOfKey } from '../../course/quiz/key.ts';
-import type { Questions } from '../../course/quiz/round.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { loadQuestions } from '../../widgets/study/quiz/load-bank.ts';
+import { moduleOfKey } from '#course/quiz/key.ts';
+import type { Questions } from '#course/quiz/round.ts';
+import type { Lang } from '#i18n/language.ts';
+import { loadQuestions } from '#widgets/study/quiz/load-bank.ts';
 import { QUESTION_SLIDES } from '../slides.ts';
 import type { DeckSlide } from './deck.ts';
 

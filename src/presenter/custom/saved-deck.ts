@@ -1,8 +1,8 @@
 /** Loads, saves and exports one custom deck. */
-import { fileNameOf } from '../../course/files/file-name.ts';
-import type { FileProblem } from '../../course/files/problem.ts';
-import { saveJsonFile } from '../../widgets/ui/browser/save-file.ts';
-import { refusedEntries } from '../../widgets/ui/frame/unsaved.ts';
+import { fileNameOf } from '#course/files/file-name.ts';
+import type { FileProblem } from '#course/files/problem.ts';
+import { saveJsonFile } from '#widgets/ui/browser/save-file.ts';
+import { refusedEntries } from '#widgets/ui/frame/unsaved.ts';
 import type { LookPart } from '../details/stored-details.ts';
 import { type CustomDeck, EMPTY_DECK, parseDeck, serializeDeck } from './deck.ts';
 import { withShownLook } from './deck-look.ts';

@@ -1,6 +1,6 @@
-import { commandOf, type RecordedStep } from '../../course/demo/recording.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { faultSentence } from '../../widgets/workbench/fault-sentence.ts';
+import { commandOf, type RecordedStep } from '#course/demo/recording.ts';
+import type { Lang } from '#i18n/language.ts';
+import { faultSentence } from '#widgets/workbench/fault-sentence.ts';
 import { deckTexts } from './texts.ts';
 
 /** Describes a recorded step's action: its command line, or a sentence about its fault. */

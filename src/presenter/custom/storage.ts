@@ -2,8 +2,8 @@
  * The presenter's custom decks in this browser, as unparsed text. This module loads no schema, so any page can list
  * them.
  */
-import { isObject, parseJson } from '../../course/base/json.ts';
-import { DocumentStore } from '../../widgets/ui/files/document-store.ts';
+import { isObject, parseJson } from '#course/base/json.ts';
+import { DocumentStore } from '#widgets/ui/files/document-store.ts';
 import { type DeckLook, LOOK_PARTS } from '../details/stored-details.ts';
 
 export const DECK_LIST_KEY = 'quorate.presenter.decks';

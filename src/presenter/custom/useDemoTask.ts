@@ -1,9 +1,9 @@
 /** A hook that records, checks or replays a demo in time slices, reports progress and can be cancelled. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { type Task, waitFor } from '../../course/base/task.ts';
-import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
-import { messageOf } from '../../widgets/workbench/scene/notice.ts';
-import { TaskRunner } from '../../widgets/workbench/scene/task-runner.ts';
+import { type Task, waitFor } from '#course/base/task.ts';
+import { importWithRetry } from '#widgets/ui/frame/import-with-retry.ts';
+import { messageOf } from '#widgets/workbench/scene/notice.ts';
+import { TaskRunner } from '#widgets/workbench/scene/task-runner.ts';
 
 type DemoTasks = typeof import('./demo-tasks.ts');
 

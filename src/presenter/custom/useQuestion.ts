@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
-import type { LocalQuestion } from '../../course/quiz/local-question.ts';
-import type { Questions } from '../../course/quiz/round.ts';
-import { loadWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
+import type { Questions } from '#course/quiz/round.ts';
+import { loadWithRetry } from '#widgets/ui/frame/import-with-retry.ts';
+import { useLang } from '#widgets/ui/frame/lang.ts';
 import { loadSlideQuestions } from './questions.ts';
 
 interface Loaded {

@@ -1,5 +1,5 @@
 /** Reads decks of version 1, whose text was never markup: each line was a paragraph, or a list item after a bullet. */
-import { isObject } from '../../course/base/json.ts';
+import { isObject } from '#course/base/json.ts';
 
 const BULLET = /^[-*•–]\s+/;
 

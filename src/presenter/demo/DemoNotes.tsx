@@ -1,16 +1,16 @@
 /** The speaker's part of the demo: its controls, the notes for the step on the screen, and what comes next. */
 import { createPortal } from 'preact/compat';
 import { useEffect, useRef } from 'preact/hooks';
-import { usePlayback } from '../../widgets/activities/demo/controls.ts';
-import { saveTalkInputMode } from '../../widgets/activities/demo/demo-input-mode.ts';
-import type { DemoPlayback } from '../../widgets/activities/demo/demo-playback.ts';
-import { isOffScript, shownIndex } from '../../widgets/activities/demo/model.ts';
-import { shownSteps } from '../../widgets/activities/demo/outline.ts';
-import { PlayerBar } from '../../widgets/activities/demo/PlayerBar.tsx';
-import { DemoInputModeSwitch, StepInput } from '../../widgets/activities/demo/StepInput.tsx';
-import { TakeOverButton } from '../../widgets/activities/demo/TakeOverButton.tsx';
-import { timelineOf } from '../../widgets/activities/demo/timeline.ts';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
+import { usePlayback } from '#widgets/activities/demo/controls.ts';
+import { saveTalkInputMode } from '#widgets/activities/demo/demo-input-mode.ts';
+import type { DemoPlayback } from '#widgets/activities/demo/demo-playback.ts';
+import { isOffScript, shownIndex } from '#widgets/activities/demo/model.ts';
+import { shownSteps } from '#widgets/activities/demo/outline.ts';
+import { PlayerBar } from '#widgets/activities/demo/PlayerBar.tsx';
+import { DemoInputModeSwitch, StepInput } from '#widgets/activities/demo/StepInput.tsx';
+import { TakeOverButton } from '#widgets/activities/demo/TakeOverButton.tsx';
+import { timelineOf } from '#widgets/activities/demo/timeline.ts';
+import { useLang } from '#widgets/ui/frame/lang.ts';
 import { demoQuestion } from '../audience/audience-poll.ts';
 import { fitNotes } from '../fit-text.ts';
 import { presenterTexts } from '../texts.ts';

@@ -1,10 +1,10 @@
 /** A still of a demo in the print view: the body of its slide, and its notes. */
 import { signal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { OutageResult } from '../../widgets/activities/demo/OutageResult.tsx';
-import { ShopPicture } from '../../widgets/activities/demo/ShopPicture.tsx';
-import { ClusterPicture } from '../../widgets/workbench/picture/ClusterPicture.tsx';
-import type { PictureScene } from '../../widgets/workbench/picture/usePicture.ts';
+import { OutageResult } from '#widgets/activities/demo/OutageResult.tsx';
+import { ShopPicture } from '#widgets/activities/demo/ShopPicture.tsx';
+import { ClusterPicture } from '#widgets/workbench/picture/ClusterPicture.tsx';
+import type { PictureScene } from '#widgets/workbench/picture/usePicture.ts';
 import type { Still } from './capture.ts';
 import { COLUMNS } from './excerpt.ts';
 

@@ -1,6 +1,6 @@
 import { useId } from 'preact/hooks';
-import { Select } from '../../widgets/ui/controls/Select.tsx';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
+import { Select } from '#widgets/ui/controls/Select.tsx';
+import { useLang } from '#widgets/ui/frame/lang.ts';
 import { demoStepTexts } from './texts.ts';
 
 interface Props {

@@ -1,7 +1,7 @@
 import { useId } from 'preact/hooks';
-import { type DemoLayout, LAYOUTS } from '../../course/demo/plan.ts';
-import { Select, SelectInput } from '../../widgets/ui/controls/Select.tsx';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
+import { type DemoLayout, LAYOUTS } from '#course/demo/plan.ts';
+import { Select, SelectInput } from '#widgets/ui/controls/Select.tsx';
+import { useLang } from '#widgets/ui/frame/lang.ts';
 import { demoStepTexts } from './texts.ts';
 
 interface Props {

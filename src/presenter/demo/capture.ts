@@ -1,18 +1,18 @@
 /** Plays a demo and captures what its stills show. It needs the whole simulator. */
-import type { Task } from '../../course/base/task.ts';
-import { DemoPlayer } from '../../course/demo/player.ts';
-import type { Step } from '../../course/exercise/exercise.ts';
-import { measurePowerCut, type PowerCut } from '../../course/exercise/facts/power-cut.ts';
-import { simulationTarget } from '../../course/script/target.ts';
-import type { Lang } from '../../i18n/language.ts';
-import type { OutputChunk, ShellWorld } from '../../shell/types.ts';
-import type { Simulation } from '../../simulator/kernel/simulation.ts';
-import { type ShopView, shopView } from '../../widgets/activities/demo/shop-view.ts';
-import { withoutPastDowntime } from '../../widgets/activities/demo/slide-picture.ts';
-import { clusterView } from '../../widgets/workbench/picture/model/index.ts';
-import type { ClusterView } from '../../widgets/workbench/picture/view.ts';
-import { isHighlighted } from '../../widgets/workbench/terminal/line-style.ts';
-import { EMPTY_SCREEN, writeToScreen } from '../../widgets/workbench/terminal/screen.ts';
+import type { Task } from '#course/base/task.ts';
+import { DemoPlayer } from '#course/demo/player.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import { measurePowerCut, type PowerCut } from '#course/exercise/facts/power-cut.ts';
+import { simulationTarget } from '#course/script/target.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { OutputChunk, ShellWorld } from '#shell/types.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
+import { type ShopView, shopView } from '#widgets/activities/demo/shop-view.ts';
+import { withoutPastDowntime } from '#widgets/activities/demo/slide-picture.ts';
+import { clusterView } from '#widgets/workbench/picture/model/index.ts';
+import type { ClusterView } from '#widgets/workbench/picture/view.ts';
+import { isHighlighted } from '#widgets/workbench/terminal/line-style.ts';
+import { EMPTY_SCREEN, writeToScreen } from '#widgets/workbench/terminal/screen.ts';
 import { type ExcerptLine, excerptOf } from './excerpt.ts';
 import type { ScriptStep } from './script.ts';
 

@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import type { PowerCut } from '../../course/exercise/facts/power-cut.ts';
+import type { PowerCut } from '#course/exercise/facts/power-cut.ts';
 
 /**
  * The downtime and data loss measured in the live demo's power cut. The presenter's windows share the value, so the

@@ -1,7 +1,7 @@
-import de from '../../../content/i18n/print.de.json' with { type: 'json' };
-import en from '../../../content/i18n/print.en.json' with { type: 'json' };
-import type { Lang } from '../../i18n/language.ts';
-import { tableFor, textsFor } from '../../i18n/texts.ts';
+import de from '#content/i18n/print.de.json' with { type: 'json' };
+import en from '#content/i18n/print.en.json' with { type: 'json' };
+import type { Lang } from '#i18n/language.ts';
+import { tableFor, textsFor } from '#i18n/texts.ts';
 
 export const printTexts = (lang: Lang) => textsFor(lang, { de, en });
 

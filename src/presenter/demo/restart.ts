@@ -1,5 +1,5 @@
 /** Rewinds a live demo when the speaker advances to its slide, so that it does not resume where a rehearsal ended. */
-import type { DemoPlayback } from '../../widgets/activities/demo/demo-playback.ts';
+import type { DemoPlayback } from '#widgets/activities/demo/demo-playback.ts';
 import type { LeaderElection } from '../sync/leader.ts';
 import type { SlideShow } from '../talk/state.ts';
 

@@ -1,10 +1,10 @@
 /** Describes a live or recorded demo for the print view: its steps as text, and which of them get a still. */
 import lists from 'virtual:exercise-demo-lists';
-import { chosenIndexes, type DemoPlan } from '../../course/demo/plan.ts';
-import { commandOf, playableSteps, type RecordedStep } from '../../course/demo/recording.ts';
-import type { Step } from '../../course/exercise/exercise.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { faultSentence } from '../../widgets/workbench/fault-sentence.ts';
+import { chosenIndexes, type DemoPlan } from '#course/demo/plan.ts';
+import { commandOf, playableSteps, type RecordedStep } from '#course/demo/recording.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import type { Lang } from '#i18n/language.ts';
+import { faultSentence } from '#widgets/workbench/fault-sentence.ts';
 import { actionText } from '../custom/step-action.ts';
 import { hasStillTexts, printTexts } from './print-texts.ts';
 

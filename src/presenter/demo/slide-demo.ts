@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
-import type { DemoPlayback } from '../../widgets/activities/demo/demo-playback.ts';
-import { pageDemoPlaybacks } from '../../widgets/activities/demo/page-playbacks.ts';
+import type { DemoPlayback } from '#widgets/activities/demo/demo-playback.ts';
+import { pageDemoPlaybacks } from '#widgets/activities/demo/page-playbacks.ts';
 import type { SlideShow } from '../talk/state.ts';
 
 export type Demos = ReadonlyMap<string, DemoPlayback>;

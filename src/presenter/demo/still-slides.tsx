@@ -1,13 +1,13 @@
 /** Replaces each demo slide in the print view with stills of the demo's decisive steps. */
 import { render } from 'preact';
-import type { Task } from '../../course/base/task.ts';
-import { playableSteps } from '../../course/demo/recording.ts';
-import { DEMO_ID } from '../../course/exercise/play.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { planOnPage } from '../../widgets/activities/demo/page-plan.ts';
-import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
-import { loadExercise } from '../../widgets/workbench/exercises.ts';
-import { TaskRunner } from '../../widgets/workbench/scene/task-runner.ts';
+import type { Task } from '#course/base/task.ts';
+import { playableSteps } from '#course/demo/recording.ts';
+import { DEMO_ID } from '#course/exercise/play.ts';
+import type { Lang } from '#i18n/language.ts';
+import { planOnPage } from '#widgets/activities/demo/page-plan.ts';
+import { withErrorBoundary } from '#widgets/ui/frame/ErrorBoundary.tsx';
+import { loadExercise } from '#widgets/workbench/exercises.ts';
+import { TaskRunner } from '#widgets/workbench/scene/task-runner.ts';
 import { demoQuestion } from '../audience/audience-poll.ts';
 import { showCourseQrCodes } from '../audience/course-code.tsx';
 import { DEMO_SLIDE, recordedDemos } from '../custom/demo-plan.ts';

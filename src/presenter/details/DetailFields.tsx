@@ -1,11 +1,11 @@
 /** The fields for the presenter's name, company, contact, logo, colour, footer and public address. */
 import type { ComponentChildren } from 'preact';
 import { useId, useRef, useState } from 'preact/hooks';
-import { Button } from '../../widgets/ui/controls/Button.tsx';
-import { Confirm } from '../../widgets/ui/controls/Confirm.tsx';
-import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
-import { parsePublicAddress } from '../../widgets/ui/frame/public-address.ts';
+import { Button } from '#widgets/ui/controls/Button.tsx';
+import { Confirm } from '#widgets/ui/controls/Confirm.tsx';
+import { importWithRetry } from '#widgets/ui/frame/import-with-retry.ts';
+import { useLang } from '#widgets/ui/frame/lang.ts';
+import { parsePublicAddress } from '#widgets/ui/frame/public-address.ts';
 import { presenterTexts } from '../texts.ts';
 import { COURSE_ACCENT, parseColor, shadesOf } from './accent.ts';
 import { type DeckLook, type Presenter, storePresenter } from './stored-details.ts';

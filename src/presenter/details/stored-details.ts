@@ -1,6 +1,6 @@
 /** The presenter's details. They are saved in this browser and shown on the slides, but never sent anywhere. */
-import { readStorage } from '../../widgets/ui/browser/web-storage.ts';
-import { storeOrReport } from '../../widgets/ui/frame/unsaved.ts';
+import { readStorage } from '#widgets/ui/browser/web-storage.ts';
+import { storeOrReport } from '#widgets/ui/frame/unsaved.ts';
 
 export interface Presenter {
   readonly name: string;

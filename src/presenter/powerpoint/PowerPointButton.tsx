@@ -1,11 +1,11 @@
 /** Saves a deck as a PowerPoint file. The code for that is loaded on the first click. */
 import { useState } from 'preact/hooks';
-import { fileNameOf } from '../../course/files/file-name.ts';
-import { saveFile } from '../../widgets/ui/browser/save-file.ts';
-import { Button } from '../../widgets/ui/controls/Button.tsx';
-import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
-import { ownRoot, parsePublicAddress, reachOf } from '../../widgets/ui/frame/public-address.ts';
+import { fileNameOf } from '#course/files/file-name.ts';
+import { saveFile } from '#widgets/ui/browser/save-file.ts';
+import { Button } from '#widgets/ui/controls/Button.tsx';
+import { importWithRetry } from '#widgets/ui/frame/import-with-retry.ts';
+import { useLang } from '#widgets/ui/frame/lang.ts';
+import { ownRoot, parsePublicAddress, reachOf } from '#widgets/ui/frame/public-address.ts';
 import type { Presenter } from '../details/stored-details.ts';
 import { presenterTexts } from '../texts.ts';
 

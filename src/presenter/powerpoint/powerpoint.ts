@@ -3,7 +3,7 @@
  * `site-files.ts` keeps the chunk with this name out of the offline copy and SCORM packages.
  */
 import { snapdom } from '@zumer/snapdom';
-import type { Lang } from '../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { COURSE_ACCENT } from '../details/accent.ts';
 import { fitDetails } from '../details/show-details.ts';
 import { type Addresses, replaceLocalLinks } from './local-links.ts';

@@ -1,7 +1,7 @@
 /** Writes slides as a PowerPoint file: a picture, the text on top of it, and the notes. */
 import JSZip from 'jszip';
 import PptxGenJS from 'pptxgenjs';
-import type { Lang } from '../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { shadesOf } from '../details/accent.ts';
 import { FONT, type TextBox, type TextRun } from './slide-text.ts';
 

@@ -1,6 +1,6 @@
 /** One line of the checklist before a talk. */
 import type { ComponentChildren } from 'preact';
-import type { Texts } from '../../i18n/texts.ts';
+import type { Texts } from '#i18n/texts.ts';
 import type { PresenterText } from '../texts.ts';
 
 /** The status of a checklist item: passed (`yes`), failed (`no`), a warning, or not yet determined (`open`). */

@@ -1,20 +1,20 @@
 /** A dry run of the demo on a separate cluster, so that the presenter knows that it works on this machine. */
 
-import { chosenIndexes, type DemoPlan, stepsToPlay } from '../../course/demo/plan.ts';
-import { type ClickedForm, DemoPlayer } from '../../course/demo/player.ts';
-import { typedCommands } from '../../course/demo/typed-commands.ts';
-import type { Step } from '../../course/exercise/exercise.ts';
-import { DEMO_ID } from '../../course/exercise/play.ts';
-import { type ScriptTarget, simulationTarget } from '../../course/script/target.ts';
-import { simulationOf } from '../../course/start/simulation.ts';
-import { NEW_BROWSER } from '../../course/web-interface/browser.ts';
-import type { Lang } from '../../i18n/language.ts';
-import type { OutputChunk } from '../../shell/types.ts';
-import { stepNumber } from '../../widgets/activities/demo/model.ts';
-import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
-import { loadExercise } from '../../widgets/workbench/exercises.ts';
-import type { InputMode } from '../../widgets/workbench/input-mode.ts';
-import { screenOf } from '../../widgets/workbench/terminal/screen.ts';
+import { chosenIndexes, type DemoPlan, stepsToPlay } from '#course/demo/plan.ts';
+import { type ClickedForm, DemoPlayer } from '#course/demo/player.ts';
+import { typedCommands } from '#course/demo/typed-commands.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import { DEMO_ID } from '#course/exercise/play.ts';
+import { type ScriptTarget, simulationTarget } from '#course/script/target.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { NEW_BROWSER } from '#course/web-interface/browser.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { OutputChunk } from '#shell/types.ts';
+import { stepNumber } from '#widgets/activities/demo/model.ts';
+import { importWithRetry } from '#widgets/ui/frame/import-with-retry.ts';
+import { loadExercise } from '#widgets/workbench/exercises.ts';
+import type { InputMode } from '#widgets/workbench/input-mode.ts';
+import { screenOf } from '#widgets/workbench/terminal/screen.ts';
 
 export type DryRunStatus =
   | { readonly kind: 'running' | 'passed'; readonly step: number; readonly steps: number }
@@ -28,8 +28,8 @@ function hasHighlightedLines(step: Step, output: readonly OutputChunk[]): boolea
 async function loadClickedForm(stage: ScriptTarget, lang: Lang): Promise<ClickedForm> {
   const [{ clickedInstructions }, { clusterViewTexts }] = await importWithRetry(() =>
     Promise.all([
-      import('../../course/demo/clicked-step.ts'),
-      import('../../widgets/workbench/web-interface/texts.ts'),
+      import('#course/demo/clicked-step.ts'),
+      import('#widgets/workbench/web-interface/texts.ts'),
     ]),
   );
   const clickStage = {

@@ -1,8 +1,8 @@
 /** The controls above a deck that is laid out for printing. */
 import { useEffect, useState } from 'preact/hooks';
-import type { Lang } from '../../i18n/language.ts';
-import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
+import type { Lang } from '#i18n/language.ts';
+import { importWithRetry } from '#widgets/ui/frame/import-with-retry.ts';
+import { useLang } from '#widgets/ui/frame/lang.ts';
 import { printTexts } from '../demo/print-texts.ts';
 // Imported as strings, because a normal style sheet import would load with every deck before its first slide.
 import stillStyles from '../demo/still.css?inline';

@@ -3,9 +3,9 @@
  * pointer.
  */
 import { batch } from '@preact/signals';
-import type { Browser } from '../../course/web-interface/browser.ts';
-import { browserOf } from '../../widgets/workbench/browser.ts';
-import type { ClusterScene } from '../../widgets/workbench/scene/page-scenes.ts';
+import type { Browser } from '#course/web-interface/browser.ts';
+import { browserOf } from '#widgets/workbench/browser.ts';
+import type { ClusterScene } from '#widgets/workbench/scene/page-scenes.ts';
 import type { LeaderElection } from './leader.ts';
 import { mirror } from './mirror.ts';
 

@@ -3,11 +3,11 @@
  * demo.
  */
 import { effect } from '@preact/signals';
-import { pageDemoPlaybacks } from '../../widgets/activities/demo/page-playbacks.ts';
-import { adoptParts, followAddress, partsInAddress } from '../../widgets/ui/frame/address.ts';
-import { type ClusterScene, pageScenes } from '../../widgets/workbench/scene/page-scenes.ts';
-import { speedOf } from '../../widgets/workbench/speed.ts';
-import { pageTerminalControllers } from '../../widgets/workbench/terminal/terminal-controller.ts';
+import { pageDemoPlaybacks } from '#widgets/activities/demo/page-playbacks.ts';
+import { adoptParts, followAddress, partsInAddress } from '#widgets/ui/frame/address.ts';
+import { type ClusterScene, pageScenes } from '#widgets/workbench/scene/page-scenes.ts';
+import { speedOf } from '#widgets/workbench/speed.ts';
+import { pageTerminalControllers } from '#widgets/workbench/terminal/terminal-controller.ts';
 import { demoResult } from '../demo/demo-result.ts';
 import { DemoRestart } from '../demo/restart.ts';
 import type { SlideShow } from '../talk/state.ts';

@@ -1,8 +1,8 @@
 /** The interface around the slides: the speaker's bar, dialogs, the blackout screen and the laser pointer. */
 import { useLayoutEffect } from 'preact/hooks';
-import { planOnPage } from '../../widgets/activities/demo/page-plan.ts';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
-import { useModule } from '../../widgets/ui/frame/useModule.ts';
+import { planOnPage } from '#widgets/activities/demo/page-plan.ts';
+import { useLang } from '#widgets/ui/frame/lang.ts';
+import { useModule } from '#widgets/ui/frame/useModule.ts';
 import { questionOn } from '../audience/audience-poll.ts';
 import { audienceUrlOf } from '../audience/audience-url.ts';
 import { UrlQrCode } from '../audience/UrlQrCode.tsx';

@@ -1,7 +1,7 @@
 /** The help dialog that lists the presenter's keyboard shortcuts. */
 
-import type { Texts } from '../../i18n/texts.ts';
-import { Dialog } from '../../widgets/ui/frame/Dialog.tsx';
+import type { Texts } from '#i18n/texts.ts';
+import { Dialog } from '#widgets/ui/frame/Dialog.tsx';
 import type { PresenterText } from '../texts.ts';
 
 const ROWS: readonly (readonly [what: PresenterText, ...keys: string[]])[] = [

@@ -1,7 +1,7 @@
 /** A dialog with all slides of the talk, for jumping to one. */
 import { useId } from 'preact/hooks';
-import type { Texts } from '../../i18n/texts.ts';
-import { Dialog } from '../../widgets/ui/frame/Dialog.tsx';
+import type { Texts } from '#i18n/texts.ts';
+import { Dialog } from '#widgets/ui/frame/Dialog.tsx';
 import { Thumbnail } from '../Thumbnail.tsx';
 import type { PresenterText } from '../texts.ts';
 import { viewUrl } from './place-slides.ts';

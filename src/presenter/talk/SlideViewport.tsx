@@ -1,10 +1,10 @@
 /** Opens the talk and handles its keyboard, mouse and touch input. The visible controls load after the first slide. */
 
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
-import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
-import { useModule } from '../../widgets/ui/frame/useModule.ts';
+import { withErrorBoundary } from '#widgets/ui/frame/ErrorBoundary.tsx';
+import { importWithRetry } from '#widgets/ui/frame/import-with-retry.ts';
+import { useLang } from '#widgets/ui/frame/lang.ts';
+import { useModule } from '#widgets/ui/frame/useModule.ts';
 import { type Demos, demoOn, useDemos } from '../demo/slide-demo.ts';
 import type { Dialog } from './Controls.tsx';
 import { executeCommand, uncoverOnUse } from './commands.ts';
@@ -14,7 +14,7 @@ import type { SlidePoint } from './state.ts';
 import { onSwipe } from './swipe.ts';
 import { scaleTerminalMouse } from './terminal-mouse.ts';
 import './stage.css';
-import '../../widgets/activities/demo/slide/slide.css';
+import '#widgets/activities/demo/slide/slide.css';
 import '../demo/demo-notes.css';
 import '../details/presenter-details.css';
 

@@ -1,9 +1,9 @@
 /** The speaker's clock and buttons. */
 import type { RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { clockText } from '../../i18n/duration.ts';
-import type { Texts } from '../../i18n/texts.ts';
-import { CopyButton } from '../../widgets/ui/frame/CopyButton.tsx';
+import { clockText } from '#i18n/duration.ts';
+import type { Texts } from '#i18n/texts.ts';
+import { CopyButton } from '#widgets/ui/frame/CopyButton.tsx';
 import type { PresenterText } from '../texts.ts';
 import type { Command } from './keys.ts';
 import { type View, viewUrl } from './place-slides.ts';

@@ -1,5 +1,5 @@
 /** Executes the commands of the presenter's keys and buttons. */
-import type { DemoPlayback } from '../../widgets/activities/demo/demo-playback.ts';
+import type { DemoPlayback } from '#widgets/activities/demo/demo-playback.ts';
 import type { Command } from './keys.ts';
 import type { SlidePoint, SlideShow } from './state.ts';
 

@@ -4,11 +4,11 @@
  */
 import { computed, effect } from '@preact/signals';
 import { type ComponentChildren, render } from 'preact';
-import { Picture } from '../../widgets/ui/drawings/cast/Picture.tsx';
-import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
-import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
-import { type Figures, type Moment, type Setting, WIDTHS } from '../../widgets/ui/live-figure/figure.ts';
-import { motionTo } from '../../widgets/ui/live-figure/motion.ts';
+import { Picture } from '#widgets/ui/drawings/cast/Picture.tsx';
+import { withErrorBoundary } from '#widgets/ui/frame/ErrorBoundary.tsx';
+import { importWithRetry } from '#widgets/ui/frame/import-with-retry.ts';
+import { type Figures, type Moment, type Setting, WIDTHS } from '#widgets/ui/live-figure/figure.ts';
+import { motionTo } from '#widgets/ui/live-figure/motion.ts';
 import type { SlideShow } from './state.ts';
 
 export interface FigureOnSlide {

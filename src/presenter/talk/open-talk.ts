@@ -1,9 +1,9 @@
 /** Opens a talk in this window: selects its slides, creates its state and synchronises it with the other windows. */
 import { effect } from '@preact/signals';
-import type { Lang } from '../../i18n/language.ts';
-import { anchorInAddress, onAddressChange, writeAnchor } from '../../widgets/ui/frame/address.ts';
-import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
-import { pagePath } from '../../widgets/ui/frame/page-path.ts';
+import type { Lang } from '#i18n/language.ts';
+import { anchorInAddress, onAddressChange, writeAnchor } from '#widgets/ui/frame/address.ts';
+import { importWithRetry } from '#widgets/ui/frame/import-with-retry.ts';
+import { pagePath } from '#widgets/ui/frame/page-path.ts';
 import { showPresenterDetails } from '../details/show-details.ts';
 import type { DeckLook } from '../details/stored-details.ts';
 import {

@@ -2,11 +2,11 @@
  * Passwords: realm `pve` stores those of its users in `/etc/pve/priv/shadow.cfg`, and realm `pam` on each node. A
  * directory realm only stores the one with which it binds to its server.
  */
-import type { World } from '../../simulator/cluster.ts';
-import { readText } from '../../simulator/ha/live/files.ts';
-import { passwordMatches, shadowLine } from '../../simulator/os/shadow.ts';
-import { entryAt } from '../../simulator/pmxcfs/database.ts';
-import { commitDirectory, commitFile, commitRemoval } from '../../simulator/pmxcfs/replicate.ts';
+import type { World } from '#simulator/cluster.ts';
+import { readText } from '#simulator/ha/live/files.ts';
+import { passwordMatches, shadowLine } from '#simulator/os/shadow.ts';
+import { entryAt } from '#simulator/pmxcfs/database.ts';
+import { commitDirectory, commitFile, commitRemoval } from '#simulator/pmxcfs/replicate.ts';
 import type { ShellContext } from '../types.ts';
 
 const PASSWORDS = 'priv/shadow.cfg';

@@ -1,8 +1,8 @@
 /** Authentication realms from `/etc/pve/domains.cfg`, plus the built-in `pam` and `pve`. */
-import type { World } from '../../simulator/cluster.ts';
-import { readText } from '../../simulator/ha/live/files.ts';
-import { readSections, type Section } from '../../simulator/pmxcfs/section-config.ts';
-import { readProperties } from '../../simulator/settings/property-string.ts';
+import type { World } from '#simulator/cluster.ts';
+import { readText } from '#simulator/ha/live/files.ts';
+import { readSections, type Section } from '#simulator/pmxcfs/section-config.ts';
+import { readProperties } from '#simulator/settings/property-string.ts';
 import type { ApiObject } from '../api/schema.ts';
 
 export const REALMS_CFG = 'domains.cfg';

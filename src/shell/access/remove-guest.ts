@@ -1,5 +1,5 @@
 /** Cleans up access control when a guest is deleted, because its VMID may be reused. */
-import { commitFile } from '../../simulator/pmxcfs/replicate.ts';
+import { commitFile } from '#simulator/pmxcfs/replicate.ts';
 import type { ShellContext } from '../types.ts';
 import { userConfigOf } from './rows.ts';
 import { formatUserConfig, USER_CFG } from './user-config.ts';

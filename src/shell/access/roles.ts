@@ -1,6 +1,6 @@
 /** Privileges of Proxmox VE, and the roles that every cluster has (`PVE::AccessControl`). */
-import type { OsHost } from '../../simulator/os/types.ts';
-import { isPveAtLeast } from '../../simulator/os/version-order.ts';
+import type { OsHost } from '#simulator/os/types.ts';
+import { isPveAtLeast } from '#simulator/os/version-order.ts';
 
 /** The lowest role level that has a privilege. `root` is reserved for the Administrator role. */
 type Level = 'root' | 'admin' | 'user' | 'audit';

@@ -1,7 +1,7 @@
 /** API responses for users, groups, roles and permissions. */
-import type { World } from '../../simulator/cluster.ts';
-import { readText } from '../../simulator/ha/live/files.ts';
-import type { Section } from '../../simulator/pmxcfs/section-config.ts';
+import type { World } from '#simulator/cluster.ts';
+import { readText } from '#simulator/ha/live/files.ts';
+import type { Section } from '#simulator/pmxcfs/section-config.ts';
 import type { ApiObject } from '../api/schema.ts';
 import { fail } from '../pve-cli/errors.ts';
 import { realmsOf } from './realms.ts';

@@ -1,6 +1,6 @@
 /** Parses and formats `/etc/pve/user.cfg`: users, tokens, groups, pools, roles and ACLs. */
-import { decodeText, encodeText } from '../../simulator/os/files/encoded-text.ts';
-import { splitList } from '../../simulator/settings/values.ts';
+import { decodeText, encodeText } from '#simulator/os/files/encoded-text.ts';
+import { splitList } from '#simulator/settings/values.ts';
 
 /** Path relative to `/etc/pve`. */
 export const USER_CFG = 'user.cfg';

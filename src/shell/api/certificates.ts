@@ -1,11 +1,11 @@
 /** A node's certificates, for `/nodes/NODE/certificates/info`. */
-import type { World } from '../../simulator/cluster.ts';
-import { contentSha256 } from '../../simulator/os/checksums.ts';
-import { epochSecondsOf } from '../../simulator/os/wall-clock.ts';
-import { nodeCertificate } from '../../simulator/pmxcfs/certificates.ts';
-import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
-import { entryAt } from '../../simulator/pmxcfs/database.ts';
-import type { DatabaseEntry } from '../../simulator/pmxcfs/types.ts';
+import type { World } from '#simulator/cluster.ts';
+import { contentSha256 } from '#simulator/os/checksums.ts';
+import { epochSecondsOf } from '#simulator/os/wall-clock.ts';
+import { nodeCertificate } from '#simulator/pmxcfs/certificates.ts';
+import { runningPmxcfs } from '#simulator/pmxcfs/cluster-status.ts';
+import { entryAt } from '#simulator/pmxcfs/database.ts';
+import type { DatabaseEntry } from '#simulator/pmxcfs/types.ts';
 import { webFingerprint } from '../programs/pvecm/certificate.ts';
 import { type ApiObject, integer, optional, type Properties, text, timestamp } from './schema.ts';
 

@@ -1,8 +1,8 @@
 /** The nodes in corosync.conf, which the web interface lists as Cluster Nodes. */
-import type { World } from '../../simulator/cluster.ts';
-import { readText } from '../../simulator/ha/live/files.ts';
-import { parseCorosyncConfig } from '../../simulator/quorum/config.ts';
-import type { ConfiguredNode, CorosyncConfig } from '../../simulator/quorum/config-types.ts';
+import type { World } from '#simulator/cluster.ts';
+import { readText } from '#simulator/ha/live/files.ts';
+import { parseCorosyncConfig } from '#simulator/quorum/config.ts';
+import type { ConfiguredNode, CorosyncConfig } from '#simulator/quorum/config-types.ts';
 
 /** Parses the host's /etc/pve/corosync.conf. Returns undefined on a standalone host or if the file is invalid. */
 export function corosyncConfig(world: World, host: string): CorosyncConfig | undefined {

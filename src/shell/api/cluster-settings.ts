@@ -1,14 +1,14 @@
 /** API responses below `/cluster`: options, log, backup jobs and Corosync configuration. */
-import type { World } from '../../simulator/cluster.ts';
-import { readText } from '../../simulator/ha/live/files.ts';
-import { isPveAtLeast } from '../../simulator/os/version-order.ts';
-import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
-import { datacenterConfig } from '../../simulator/pmxcfs/datacenter.ts';
-import { renderGeneratedFile } from '../../simulator/pmxcfs/generated-files.ts';
-import { readSections } from '../../simulator/pmxcfs/section-config.ts';
-import { parseCorosyncConfig } from '../../simulator/quorum/config.ts';
-import { DATACENTER_OPTIONS } from '../../simulator/settings/datacenter-options.ts';
-import { ownEntry, readProperties, type Schema } from '../../simulator/settings/property-string.ts';
+import type { World } from '#simulator/cluster.ts';
+import { readText } from '#simulator/ha/live/files.ts';
+import { isPveAtLeast } from '#simulator/os/version-order.ts';
+import { runningPmxcfs } from '#simulator/pmxcfs/cluster-status.ts';
+import { datacenterConfig } from '#simulator/pmxcfs/datacenter.ts';
+import { renderGeneratedFile } from '#simulator/pmxcfs/generated-files.ts';
+import { readSections } from '#simulator/pmxcfs/section-config.ts';
+import { parseCorosyncConfig } from '#simulator/quorum/config.ts';
+import { DATACENTER_OPTIONS } from '#simulator/settings/datacenter-options.ts';
+import { ownEntry, readProperties, type Schema } from '#simulator/settings/property-string.ts';
 import { configuredNodes } from './cluster-config.ts';
 import type { ApiObject, ApiValue } from './schema.ts';
 

@@ -1,6 +1,6 @@
-import type { World } from '../../simulator/cluster.ts';
-import { hasQuorum, runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
-import { hostAddress } from '../../simulator/pmxcfs/host-address.ts';
+import type { World } from '#simulator/cluster.ts';
+import { hasQuorum, runningPmxcfs } from '#simulator/pmxcfs/cluster-status.ts';
+import { hostAddress } from '#simulator/pmxcfs/host-address.ts';
 import { nodesSeenBy } from './membership.ts';
 
 /**

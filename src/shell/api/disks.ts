@@ -1,7 +1,7 @@
-import type { World } from '../../simulator/cluster.ts';
-import { disksOf, findDisk } from '../../simulator/hardware/disks.ts';
-import type { Disk, Partition } from '../../simulator/hardware/types.ts';
-import { blockDevice, partitionDevice } from '../../simulator/os/disks/block-devices.ts';
+import type { World } from '#simulator/cluster.ts';
+import { disksOf, findDisk } from '#simulator/hardware/disks.ts';
+import type { Disk, Partition } from '#simulator/hardware/types.ts';
+import { blockDevice, partitionDevice } from '#simulator/os/disks/block-devices.ts';
 import { contentsOf } from '../block-devices/contents.ts';
 import { smartDisk } from '../programs/block/smart-text.ts';
 

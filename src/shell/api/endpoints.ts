@@ -1,12 +1,12 @@
 /** The simulated GET endpoints of the API, shared by the CLI tools and the web interface. */
-import type { World } from '../../simulator/cluster.ts';
-import { findGuest, guestConfig, guestDigest } from '../../simulator/guests/config.ts';
-import { datacenterConfig } from '../../simulator/pmxcfs/datacenter.ts';
-import type { GuestFile } from '../../simulator/pmxcfs/guests.ts';
-import { readNodeConfig } from '../../simulator/pmxcfs/node-config.ts';
-import { typedProperties } from '../../simulator/pmxcfs/section-config.ts';
-import { guestOption } from '../../simulator/settings/guest-options.ts';
-import { readProperties } from '../../simulator/settings/property-string.ts';
+import type { World } from '#simulator/cluster.ts';
+import { findGuest, guestConfig, guestDigest } from '#simulator/guests/config.ts';
+import { datacenterConfig } from '#simulator/pmxcfs/datacenter.ts';
+import type { GuestFile } from '#simulator/pmxcfs/guests.ts';
+import { readNodeConfig } from '#simulator/pmxcfs/node-config.ts';
+import { typedProperties } from '#simulator/pmxcfs/section-config.ts';
+import { guestOption } from '#simulator/settings/guest-options.ts';
+import { readProperties } from '#simulator/settings/property-string.ts';
 import { realmRows } from '../access/realms.ts';
 import { groupOf, groupRows, permissionRows, roleOf, roleRows, userOf, userRows } from '../access/rows.ts';
 import * as access from '../access/schemas.ts';

@@ -1,5 +1,5 @@
 /** Dispatches GET requests to a host's API endpoints. */
-import type { World } from '../../simulator/cluster.ts';
+import type { World } from '#simulator/cluster.ts';
 import { fail } from '../pve-cli/errors.ts';
 import { type ApiParameters, type Endpoint, endpoints } from './endpoints.ts';
 import { childrenOf, type FoundPath } from './find-path.ts';

@@ -2,10 +2,10 @@
  * Implements the API endpoint that lists a guest's snapshots: `/nodes/{node}/qemu/{vmid}/snapshot` and its `lxc`
  * counterpart.
  */
-import type { World } from '../../simulator/cluster.ts';
-import { guestConfigFile, guestDigest } from '../../simulator/guests/config.ts';
-import type { GuestConfig } from '../../simulator/guests/config-text.ts';
-import type { GuestFile } from '../../simulator/pmxcfs/guests.ts';
+import type { World } from '#simulator/cluster.ts';
+import { guestConfigFile, guestDigest } from '#simulator/guests/config.ts';
+import type { GuestConfig } from '#simulator/guests/config-text.ts';
+import type { GuestFile } from '#simulator/pmxcfs/guests.ts';
 import { fail } from '../pve-cli/errors.ts';
 import { guestRow } from './guests.ts';
 import type { ApiObject } from './schema.ts';

@@ -1,8 +1,8 @@
 /** Implements the API endpoint `/nodes/NODE/qemu/VMID/status/current` and its `lxc` counterpart. */
 
-import type { World } from '../../simulator/cluster.ts';
-import { runStateOf } from '../../simulator/guests/pausing.ts';
-import type { GuestFile } from '../../simulator/pmxcfs/guests.ts';
+import type { World } from '#simulator/cluster.ts';
+import { runStateOf } from '#simulator/guests/pausing.ts';
+import type { GuestFile } from '#simulator/pmxcfs/guests.ts';
 import { guestRow } from './guests.ts';
 import { haStateOf } from './resources.ts';
 import type { ApiObject } from './schema.ts';

@@ -1,17 +1,17 @@
-import type { World } from '../../simulator/cluster.ts';
+import type { World } from '#simulator/cluster.ts';
 import {
   clusterGuests,
   type GuestConfig,
   guestConfig,
   guestCores,
   guestMemoryBytes,
-} from '../../simulator/guests/config.ts';
-import { systemVolume } from '../../simulator/guests/disks.ts';
-import { guestUsage } from '../../simulator/guests/usage.ts';
-import { datacenterConfig } from '../../simulator/pmxcfs/datacenter.ts';
-import type { GuestFile } from '../../simulator/pmxcfs/guests.ts';
-import { readProperties } from '../../simulator/settings/property-string.ts';
-import { isOn } from '../../simulator/settings/values.ts';
+} from '#simulator/guests/config.ts';
+import { systemVolume } from '#simulator/guests/disks.ts';
+import { guestUsage } from '#simulator/guests/usage.ts';
+import { datacenterConfig } from '#simulator/pmxcfs/datacenter.ts';
+import type { GuestFile } from '#simulator/pmxcfs/guests.ts';
+import { readProperties } from '#simulator/settings/property-string.ts';
+import { isOn } from '#simulator/settings/values.ts';
 
 /** A guest as listed by `/nodes/NODE/qemu` and `/nodes/NODE/lxc`. Sizes are in bytes, times in seconds. */
 export type GuestRow = {

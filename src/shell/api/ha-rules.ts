@@ -1,8 +1,8 @@
 /** HA rules, and the HA groups that Proxmox VE 7 and 8 use instead. */
-import type { World } from '../../simulator/cluster.ts';
-import { GROUPS, RULES, readText } from '../../simulator/ha/live/files.ts';
-import { isPveAtLeast } from '../../simulator/os/version-order.ts';
-import { readSections, type Section } from '../../simulator/pmxcfs/section-config.ts';
+import type { World } from '#simulator/cluster.ts';
+import { GROUPS, RULES, readText } from '#simulator/ha/live/files.ts';
+import { isPveAtLeast } from '#simulator/os/version-order.ts';
+import { readSections, type Section } from '#simulator/pmxcfs/section-config.ts';
 import { fail } from '../pve-cli/errors.ts';
 
 /** The sections of the groups file. */

@@ -1,10 +1,10 @@
-import type { World } from '../../simulator/cluster.ts';
-import { haOptions } from '../../simulator/ha/live/datacenter.ts';
-import { managerStatusOrEmpty } from '../../simulator/ha/live/files.ts';
-import { requestedStateOf, resourcesOf } from '../../simulator/ha/live/resources.ts';
-import { haStatus, type StatusEntry } from '../../simulator/ha/live/status.ts';
-import { asctimeText, timezoneOf, toWallTime } from '../../simulator/os/wall-clock.ts';
-import { hasQuorum } from '../../simulator/pmxcfs/cluster-status.ts';
+import type { World } from '#simulator/cluster.ts';
+import { haOptions } from '#simulator/ha/live/datacenter.ts';
+import { managerStatusOrEmpty } from '#simulator/ha/live/files.ts';
+import { requestedStateOf, resourcesOf } from '#simulator/ha/live/resources.ts';
+import { haStatus, type StatusEntry } from '#simulator/ha/live/status.ts';
+import { asctimeText, timezoneOf, toWallTime } from '#simulator/os/wall-clock.ts';
+import { hasQuorum } from '#simulator/pmxcfs/cluster-status.ts';
 
 /** A row of `/cluster/ha/status/current`, equivalent to one line of `ha-manager status`. Flags are 0 or 1. */
 export type HaStatusRow = {

@@ -1,8 +1,8 @@
 /** What a host still shows of the guests of a node that has left the cluster. */
-import type { World } from '../../simulator/cluster.ts';
-import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
-import type { GuestFile } from '../../simulator/pmxcfs/guests.ts';
-import { isEventOfType } from '../../simulator/story/event-steps.ts';
+import type { World } from '#simulator/cluster.ts';
+import { runningPmxcfs } from '#simulator/pmxcfs/cluster-status.ts';
+import type { GuestFile } from '#simulator/pmxcfs/guests.ts';
+import { isEventOfType } from '#simulator/story/event-steps.ts';
 
 /** pmxcfs keeps a guest's last status for this long (`rrd_entry_is_old` in status.c). */
 const REPORT_LIFETIME_MS = 300_000;

@@ -1,6 +1,6 @@
 /** Cluster membership from one host's point of view. */
-import type { World } from '../../simulator/cluster.ts';
-import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
+import type { World } from '#simulator/cluster.ts';
+import { runningPmxcfs } from '#simulator/pmxcfs/cluster-status.ts';
 
 export interface ClusterNode {
   readonly name: string;

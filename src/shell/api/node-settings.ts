@@ -1,7 +1,7 @@
 /** A node's system settings below `/nodes/{node}`: network, DNS, time, services, subscription and hosts. */
-import type { World } from '../../simulator/cluster.ts';
-import { contentMd5, contentSha1 } from '../../simulator/os/checksums.ts';
-import { epochSecondsOf, timezoneOf, wallTime } from '../../simulator/os/wall-clock.ts';
+import type { World } from '#simulator/cluster.ts';
+import { contentMd5, contentSha1 } from '#simulator/os/checksums.ts';
+import { epochSecondsOf, timezoneOf, wallTime } from '#simulator/os/wall-clock.ts';
 import { type InterfaceView, interfacesOf } from '../programs/network/interfaces.ts';
 import { allUnits } from '../programs/systemd/unit-view.ts';
 import { failParameter } from '../pve-cli/errors.ts';

@@ -1,7 +1,7 @@
-import type { World } from '../../simulator/cluster.ts';
-import { PROCESSORS, processorModel } from '../../simulator/hardware/processors.ts';
-import { rootSpace } from '../../simulator/os/files/local-space.ts';
-import { kernelReleaseOf } from '../../simulator/os/release.ts';
+import type { World } from '#simulator/cluster.ts';
+import { PROCESSORS, processorModel } from '#simulator/hardware/processors.ts';
+import { rootSpace } from '#simulator/os/files/local-space.ts';
+import { kernelReleaseOf } from '#simulator/os/release.ts';
 import { memoryOf, swapUsage } from '../programs/processes/memory.ts';
 import { processorLoad } from './nodes.ts';
 

@@ -1,6 +1,6 @@
-import type { World } from '../../simulator/cluster.ts';
-import { PROCESSORS } from '../../simulator/hardware/processors.ts';
-import { rootSpace } from '../../simulator/os/files/local-space.ts';
+import type { World } from '#simulator/cluster.ts';
+import { PROCESSORS } from '#simulator/hardware/processors.ts';
+import { rootSpace } from '#simulator/os/files/local-space.ts';
 import { memoryOf } from '../programs/processes/memory.ts';
 import { webFingerprint } from '../programs/pvecm/certificate.ts';
 import { unitUsage } from '../programs/systemd/unit-usage.ts';

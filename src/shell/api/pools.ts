@@ -1,5 +1,5 @@
 /** Resource pools: the groups of guests and storages defined in `/etc/pve/user.cfg`. */
-import type { World } from '../../simulator/cluster.ts';
+import type { World } from '#simulator/cluster.ts';
 import { userConfigOf } from '../access/rows.ts';
 import type { Pool } from '../access/user-config.ts';
 

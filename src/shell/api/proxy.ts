@@ -1,8 +1,8 @@
 /** Checks the route of a web request: through the host's pveproxy to the target node's pveproxy and pvedaemon. */
 
-import type { World } from '../../simulator/cluster.ts';
-import { isUnitActive } from '../../simulator/os/units.ts';
-import { canReachNode } from '../../simulator/pmxcfs/host-address.ts';
+import type { World } from '#simulator/cluster.ts';
+import { isUnitActive } from '#simulator/os/units.ts';
+import { canReachNode } from '#simulator/pmxcfs/host-address.ts';
 
 /** The error that the web interface of `host` shows for the pages of `node`; undefined if they load. */
 export function proxyFailure(world: World, host: string, node: string): string | undefined {

@@ -1,9 +1,9 @@
-import type { World } from '../../simulator/cluster.ts';
-import { readText } from '../../simulator/ha/live/files.ts';
-import { contentSha1 } from '../../simulator/os/checksums.ts';
-import { type LocalJob, listedJobs } from '../../simulator/replication/due.ts';
-import { findJob, jobsOf, REPLICATION_CFG } from '../../simulator/replication/jobs.ts';
-import type { ReplicationJob } from '../../simulator/replication/types.ts';
+import type { World } from '#simulator/cluster.ts';
+import { readText } from '#simulator/ha/live/files.ts';
+import { contentSha1 } from '#simulator/os/checksums.ts';
+import { type LocalJob, listedJobs } from '#simulator/replication/due.ts';
+import { findJob, jobsOf, REPLICATION_CFG } from '#simulator/replication/jobs.ts';
+import type { ReplicationJob } from '#simulator/replication/types.ts';
 import { fail } from '../pve-cli/errors.ts';
 
 /** A replication job's configuration, as listed by `/cluster/replication`. */

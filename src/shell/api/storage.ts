@@ -1,9 +1,9 @@
-import type { World } from '../../simulator/cluster.ts';
-import { storagesOf, usableStorage } from '../../simulator/storage/config.ts';
-import { isShared } from '../../simulator/storage/plugins.ts';
-import { type StorageStatus, storageStatuses } from '../../simulator/storage/status.ts';
-import type { Storage } from '../../simulator/storage/types.ts';
-import { listVolumes } from '../../simulator/storage/volumes.ts';
+import type { World } from '#simulator/cluster.ts';
+import { storagesOf, usableStorage } from '#simulator/storage/config.ts';
+import { isShared } from '#simulator/storage/plugins.ts';
+import { type StorageStatus, storageStatuses } from '#simulator/storage/status.ts';
+import type { Storage } from '#simulator/storage/types.ts';
+import { listVolumes } from '#simulator/storage/volumes.ts';
 import { fail } from '../pve-cli/errors.ts';
 import { valueOrFail } from '../pve-cli/storage-result.ts';
 import type { ApiObject } from './schema.ts';

@@ -1,6 +1,6 @@
 /** Filter options of `/nodes/{node}/tasks`. */
-import type { World } from '../../simulator/cluster.ts';
-import { splitList } from '../../simulator/settings/values.ts';
+import type { World } from '#simulator/cluster.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import { enumValidator, type OptionDeclaration } from '../pve-cli/declaration.ts';
 import { type TaskRow, tasksOfNode } from './tasks.ts';
 

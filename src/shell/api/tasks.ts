@@ -1,8 +1,8 @@
-import type { World } from '../../simulator/cluster.ts';
-import { processGroupOf } from '../../simulator/pmxcfs/cluster-status.ts';
-import { activeTasks } from '../../simulator/tasks/task-files.ts';
-import { type TaskView, tasksOf } from '../../simulator/tasks/tasks.ts';
-import { parseUpid, taskLogPath } from '../../simulator/tasks/upid.ts';
+import type { World } from '#simulator/cluster.ts';
+import { processGroupOf } from '#simulator/pmxcfs/cluster-status.ts';
+import { activeTasks } from '#simulator/tasks/task-files.ts';
+import { type TaskView, tasksOf } from '#simulator/tasks/tasks.ts';
+import { parseUpid, taskLogPath } from '#simulator/tasks/upid.ts';
 import { failParameter } from '../pve-cli/errors.ts';
 
 /** A task as listed by `/cluster/tasks` and `/nodes/NODE/tasks`. Times are in seconds since 1970. */

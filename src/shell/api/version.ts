@@ -1,4 +1,4 @@
-import type { World } from '../../simulator/cluster.ts';
+import type { World } from '#simulator/cluster.ts';
 
 /** The response of `/version`: the version of pve-manager on a host. */
 export type VersionInfo = {

@@ -2,9 +2,9 @@
  * Builds the pool details for `/nodes/NODE/disks/zfs/NAME`. Like the real API, it parses the output of
  * `zpool status -P`.
  */
-import { asctimeText, wallTime } from '../../simulator/os/wall-clock.ts';
-import { poolByName } from '../../simulator/zfs/pool-state.ts';
-import { statusView } from '../../simulator/zfs/views/status-view.ts';
+import { asctimeText, wallTime } from '#simulator/os/wall-clock.ts';
+import { poolByName } from '#simulator/zfs/pool-state.ts';
+import { statusView } from '#simulator/zfs/views/status-view.ts';
 import { statusText } from '../programs/zpool/status/status-text.ts';
 import { labelFor } from '../programs/zpool/vdev-label.ts';
 import type { ShellWorld } from '../types.ts';

@@ -1,9 +1,9 @@
-import type { World } from '../../simulator/cluster.ts';
-import { findPoolProperty } from '../../simulator/zfs/pool-properties.ts';
-import { importedPools } from '../../simulator/zfs/pool-state.ts';
-import type { Pool } from '../../simulator/zfs/types.ts';
-import { poolStateName } from '../../simulator/zfs/views/pool-tree.ts';
-import { poolValue } from '../../simulator/zfs/views/pool-values.ts';
+import type { World } from '#simulator/cluster.ts';
+import { findPoolProperty } from '#simulator/zfs/pool-properties.ts';
+import { importedPools } from '#simulator/zfs/pool-state.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { poolStateName } from '#simulator/zfs/views/pool-tree.ts';
+import { poolValue } from '#simulator/zfs/views/pool-values.ts';
 
 /** A row of `/nodes/NODE/disks/zfs`, with the pool's values from `zpool list -p`. Sizes are in bytes. */
 export type ZfsPoolRow = {

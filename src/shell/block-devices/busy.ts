@@ -1,17 +1,12 @@
 /** Detects busy disks, and updates the kernel's partitions after the table has changed. */
-import type { World } from '../../simulator/cluster.ts';
-import {
-  findDisk,
-  readablePartitions,
-  rereadTable,
-  setKnownPartitions,
-} from '../../simulator/hardware/disks.ts';
-import type { Disk, Partition } from '../../simulator/hardware/types.ts';
-import { blockDevice, partitionDevice } from '../../simulator/os/disks/block-devices.ts';
-import { mountsOfDevice } from '../../simulator/os/disks/disk-file-systems.ts';
-import { isHeldByVolumes } from '../../simulator/os/disks/logical-volumes.ts';
-import { isHeldBySystem } from '../../simulator/os/disks/system-disk.ts';
-import { isOpenedByPool } from '../../simulator/zfs/pool/labels.ts';
+import type { World } from '#simulator/cluster.ts';
+import { findDisk, readablePartitions, rereadTable, setKnownPartitions } from '#simulator/hardware/disks.ts';
+import type { Disk, Partition } from '#simulator/hardware/types.ts';
+import { blockDevice, partitionDevice } from '#simulator/os/disks/block-devices.ts';
+import { mountsOfDevice } from '#simulator/os/disks/disk-file-systems.ts';
+import { isHeldByVolumes } from '#simulator/os/disks/logical-volumes.ts';
+import { isHeldBySystem } from '#simulator/os/disks/system-disk.ts';
+import { isOpenedByPool } from '#simulator/zfs/pool/labels.ts';
 import type { ShellContext } from '../types.ts';
 
 /** Checks whether the device or one of its partitions is mounted or in use by the system, a ZFS pool or an OSD. */

@@ -1,11 +1,11 @@
 /** Identifies the content of a block device, as libblkid does by its signature. */
-import type { World } from '../../simulator/cluster.ts';
-import { findDisk } from '../../simulator/hardware/disks.ts';
-import type { InstalledPart } from '../../simulator/hardware/types.ts';
-import type { BlockDevice } from '../../simulator/os/disks/block-devices.ts';
-import { fileSystemOn } from '../../simulator/os/disks/disk-file-systems.ts';
-import { groupAt } from '../../simulator/os/disks/logical-volumes.ts';
-import { labelOn } from '../../simulator/zfs/pool/label-copies.ts';
+import type { World } from '#simulator/cluster.ts';
+import { findDisk } from '#simulator/hardware/disks.ts';
+import type { InstalledPart } from '#simulator/hardware/types.ts';
+import type { BlockDevice } from '#simulator/os/disks/block-devices.ts';
+import { fileSystemOn } from '#simulator/os/disks/disk-file-systems.ts';
+import { groupAt } from '#simulator/os/disks/logical-volumes.ts';
+import { labelOn } from '#simulator/zfs/pool/label-copies.ts';
 
 export interface Contents {
   readonly type: 'zfs_member' | 'ceph_bluestore' | InstalledPart['type'];

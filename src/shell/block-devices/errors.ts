@@ -1,6 +1,6 @@
 /** Simulates I/O errors when a program reads from or writes to a failing disk directly. */
-import { findDisk } from '../../simulator/hardware/disks.ts';
-import type { BlockDevice } from '../../simulator/os/disks/block-devices.ts';
+import { findDisk } from '#simulator/hardware/disks.ts';
+import type { BlockDevice } from '#simulator/os/disks/block-devices.ts';
 import type { ShellContext } from '../types.ts';
 
 /**

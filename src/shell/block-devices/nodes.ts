@@ -1,17 +1,17 @@
 /** A host's block device tree: disks with their partitions and LVM volumes, and ZFS volumes. */
-import type { World } from '../../simulator/cluster.ts';
-import { disksOf } from '../../simulator/hardware/disks.ts';
-import type { Disk, Partition } from '../../simulator/hardware/types.ts';
+import type { World } from '#simulator/cluster.ts';
+import { disksOf } from '#simulator/hardware/disks.ts';
+import type { Disk, Partition } from '#simulator/hardware/types.ts';
 import {
   type BlockDevice,
   blockDevice,
   type DeviceNode,
   deviceNodesOf,
-} from '../../simulator/os/disks/block-devices.ts';
-import { mountSpace, mountsOfDevice } from '../../simulator/os/disks/disk-file-systems.ts';
-import { groupOn } from '../../simulator/os/disks/logical-volumes.ts';
-import { rootSpace } from '../../simulator/os/files/local-space.ts';
-import { volumeNodes } from '../../simulator/zfs/dataset/volume-device.ts';
+} from '#simulator/os/disks/block-devices.ts';
+import { mountSpace, mountsOfDevice } from '#simulator/os/disks/disk-file-systems.ts';
+import { groupOn } from '#simulator/os/disks/logical-volumes.ts';
+import { rootSpace } from '#simulator/os/files/local-space.ts';
+import { volumeNodes } from '#simulator/zfs/dataset/volume-device.ts';
 import { type Contents, contentsOf } from './contents.ts';
 import { type DeviceNumbers, diskNumbers, MAPPER_MAJOR, VOLUME_MAJOR } from './numbers.ts';
 

@@ -1,6 +1,6 @@
 /** Major and minor numbers of block devices. */
-import type { Disk } from '../../simulator/hardware/types.ts';
-import { deviceNodesOf } from '../../simulator/os/disks/block-devices.ts';
+import type { Disk } from '#simulator/hardware/types.ts';
+import { deviceNodesOf } from '#simulator/os/disks/block-devices.ts';
 
 export interface DeviceNumbers {
   readonly major: number;

@@ -2,10 +2,10 @@
  * Resolves a command-line operand to a device. Disk programs get their devices here, so that none of them calls a path
  * missing that exists, or reports an empty device whose content the simulator cannot read.
  */
-import type { Disk } from '../../simulator/hardware/types.ts';
-import { piecesOf } from '../../simulator/os/files/content.ts';
-import { normalise } from '../../simulator/os/files/paths.ts';
-import { volumeAt } from '../../simulator/zfs/dataset/volume-device.ts';
+import type { Disk } from '#simulator/hardware/types.ts';
+import { piecesOf } from '#simulator/os/files/content.ts';
+import { normalise } from '#simulator/os/files/paths.ts';
+import { volumeAt } from '#simulator/zfs/dataset/volume-device.ts';
 import { statFile } from '../files.ts';
 import { NotSimulated } from '../not-simulated.ts';
 import type { Process } from '../types.ts';

@@ -1,12 +1,12 @@
 /** Raw reads from disks, partitions and volumes. */
 
-import { textSeed } from '../../simulator/kernel/random.ts';
-import { blockDevice } from '../../simulator/os/disks/block-devices.ts';
-import { piecesOf, randomContent } from '../../simulator/os/files/content.ts';
-import { normalise } from '../../simulator/os/files/paths.ts';
-import type { FileResult } from '../../simulator/os/types.ts';
-import { readVolume, volumeAt } from '../../simulator/zfs/dataset/volume-device.ts';
-import { catchUpWorkloads } from '../../simulator/zfs/guest-workload.ts';
+import { textSeed } from '#simulator/kernel/random.ts';
+import { blockDevice } from '#simulator/os/disks/block-devices.ts';
+import { piecesOf, randomContent } from '#simulator/os/files/content.ts';
+import { normalise } from '#simulator/os/files/paths.ts';
+import type { FileResult } from '#simulator/os/types.ts';
+import { readVolume, volumeAt } from '#simulator/zfs/dataset/volume-device.ts';
+import { catchUpWorkloads } from '#simulator/zfs/guest-workload.ts';
 import { NotSimulated } from '../not-simulated.ts';
 import type { Process, ShellContext } from '../types.ts';
 import { injectIoError } from './errors.ts';

@@ -1,5 +1,5 @@
 /** The swap space of a host. */
-import type { World } from '../../simulator/cluster.ts';
+import type { World } from '#simulator/cluster.ts';
 import { blockNode } from './nodes.ts';
 
 /** The page size. The first page of a swap area holds its header and is not usable. */

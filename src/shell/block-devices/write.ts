@@ -1,12 +1,12 @@
 /** Raw writes to disks, partitions and volumes. */
 
-import { findDisk } from '../../simulator/hardware/disks.ts';
-import type { Disk } from '../../simulator/hardware/types.ts';
-import { type BlockDevice, blockDevice, emitOverwritten } from '../../simulator/os/disks/block-devices.ts';
-import { byteLength, sliceContent } from '../../simulator/os/files/content.ts';
-import type { PartialWrite } from '../../simulator/zfs/dataset/partial-write.ts';
-import { volumeAt, writeVolume } from '../../simulator/zfs/dataset/volume-device.ts';
-import { catchUpWorkloads } from '../../simulator/zfs/guest-workload.ts';
+import { findDisk } from '#simulator/hardware/disks.ts';
+import type { Disk } from '#simulator/hardware/types.ts';
+import { type BlockDevice, blockDevice, emitOverwritten } from '#simulator/os/disks/block-devices.ts';
+import { byteLength, sliceContent } from '#simulator/os/files/content.ts';
+import type { PartialWrite } from '#simulator/zfs/dataset/partial-write.ts';
+import { volumeAt, writeVolume } from '#simulator/zfs/dataset/volume-device.ts';
+import { catchUpWorkloads } from '#simulator/zfs/guest-workload.ts';
 import type { ShellContext } from '../types.ts';
 import { rereadUnlessBusy } from './busy.ts';
 import { injectIoError } from './errors.ts';

@@ -1,5 +1,5 @@
 /** The command-line interface of Proxmox VE daemons such as `pvestatd`, `pvedaemon` and `pveproxy`. */
-import { isUnitActive } from '../../simulator/os/units.ts';
+import { isUnitActive } from '#simulator/os/units.ts';
 import type { CommandDeclaration } from '../pve-cli/declaration.ts';
 import { type ToolProgram, toolProgram } from '../pve-cli/tool.ts';
 import { syncProgram } from '../sync-program.ts';

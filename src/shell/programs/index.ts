@@ -1,5 +1,5 @@
 /** Importing this module loads all programs and the simulator's rules. Which programs a host has depends on its packages. */
-import '../../simulator/all-rules.ts';
+import '#simulator/all-rules.ts';
 import { provideProcReports } from '../devices.ts';
 import { procReports } from '../proc-reports.ts';
 import type { Program } from '../types.ts';

@@ -1,9 +1,9 @@
 /** `pmxcfs`: the cluster file system, started by hand. */
 
-import { allocatePid } from '../../simulator/os/units.ts';
-import { startPmxcfs } from '../../simulator/pmxcfs/daemon.ts';
-import { renderPmxcfsLog } from '../../simulator/pmxcfs/log.ts';
-import { isEventOfType } from '../../simulator/story/event-steps.ts';
+import { allocatePid } from '#simulator/os/units.ts';
+import { startPmxcfs } from '#simulator/pmxcfs/daemon.ts';
+import { renderPmxcfsLog } from '#simulator/pmxcfs/log.ts';
+import { isEventOfType } from '#simulator/story/event-steps.ts';
 import { syncProgram } from '../sync-program.ts';
 import type { Process, Program } from '../types.ts';
 import { declareOptions, parseOptions } from './options.ts';

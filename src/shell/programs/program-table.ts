@@ -1,5 +1,5 @@
 /** Finds programs by name, including those whose family has not been downloaded yet. */
-import { throwNotLoaded } from '../../simulator/kernel/missing-code.ts';
+import { throwNotLoaded } from '#simulator/kernel/missing-code.ts';
 import type { Program } from '../types.ts';
 
 export interface FamilyModule {

@@ -1,7 +1,7 @@
 /** `pve-firewall`: controls the firewall service and shows its status and local network. */
-import { readText } from '../../simulator/ha/live/files.ts';
-import { isUnitActive } from '../../simulator/os/units.ts';
-import { hostAddress } from '../../simulator/pmxcfs/host-address.ts';
+import { readText } from '#simulator/ha/live/files.ts';
+import { isUnitActive } from '#simulator/os/units.ts';
+import { hostAddress } from '#simulator/pmxcfs/host-address.ts';
 import { configuredNodes } from '../api/cluster-config.ts';
 import { networkRows } from '../api/node-settings.ts';
 import type { CommandDeclaration } from '../pve-cli/declaration.ts';

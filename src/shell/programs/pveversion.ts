@@ -1,4 +1,4 @@
-import { kernelReleaseOf } from '../../simulator/os/release.ts';
+import { kernelReleaseOf } from '#simulator/os/release.ts';
 import { versionInfo } from '../api/version.ts';
 import { syncProgram } from '../sync-program.ts';
 import type { Process, Program } from '../types.ts';

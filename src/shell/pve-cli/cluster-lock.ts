@@ -1,5 +1,5 @@
 /** Cluster-wide locks, held while changing files under /etc/pve. */
-import { isWritable, lockErrorText } from '../../simulator/pmxcfs/cluster-status.ts';
+import { isWritable, lockErrorText } from '#simulator/pmxcfs/cluster-status.ts';
 import type { Process } from '../types.ts';
 import { fail, PveError } from './errors.ts';
 

@@ -1,5 +1,5 @@
 /** Nodes of the cluster, for the Proxmox VE tools. */
-import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
+import { runningPmxcfs } from '#simulator/pmxcfs/cluster-status.ts';
 import type { Process } from '../types.ts';
 
 type HostContext = Pick<Process, 'ctx' | 'host'>;

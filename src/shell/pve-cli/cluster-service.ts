@@ -2,7 +2,7 @@
  * Checks that pmxcfs is running. The Proxmox VE tools load the access control list from it before they run a command.
  */
 
-import { isMounted } from '../../simulator/pmxcfs/cluster-status.ts';
+import { isMounted } from '#simulator/pmxcfs/cluster-status.ts';
 import type { Process } from '../types.ts';
 import type { CommandDeclaration } from './declaration.ts';
 

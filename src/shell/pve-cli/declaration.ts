@@ -3,10 +3,10 @@
  * them.
  */
 
-import { memoize } from '../../simulator/kernel/memoize.ts';
-import { isPveAtLeast } from '../../simulator/os/version-order.ts';
-import { valueError } from '../../simulator/settings/check.ts';
-import { ownEntry, type Schema } from '../../simulator/settings/property-string.ts';
+import { memoize } from '#simulator/kernel/memoize.ts';
+import { isPveAtLeast } from '#simulator/os/version-order.ts';
+import { valueError } from '#simulator/settings/check.ts';
+import { ownEntry, type Schema } from '#simulator/settings/property-string.ts';
 import type { Completion, Process, ProgramRun } from '../types.ts';
 
 /** The Proxmox VE releases that have a command or parameter. */

@@ -8,8 +8,8 @@ import {
   lockTimeoutText,
   releaseLocks,
   requestLock,
-} from '../../simulator/os/locks.ts';
-import { allocatePid } from '../../simulator/os/units.ts';
+} from '#simulator/os/locks.ts';
+import { allocatePid } from '#simulator/os/units.ts';
 import type { Process, Resume, Wait } from '../types.ts';
 import { fail } from './errors.ts';
 

@@ -1,8 +1,8 @@
 /** The warnings that Proxmox VE's tools print about invalid lines in the files that they read. */
-import { clusterGuests, guestWarnings } from '../../simulator/guests/config.ts';
-import { readText } from '../../simulator/ha/live/files.ts';
-import { parseDatacenterConfig } from '../../simulator/pmxcfs/datacenter.ts';
-import { sectionWarnings } from '../../simulator/pmxcfs/section-config.ts';
+import { clusterGuests, guestWarnings } from '#simulator/guests/config.ts';
+import { readText } from '#simulator/ha/live/files.ts';
+import { parseDatacenterConfig } from '#simulator/pmxcfs/datacenter.ts';
+import { sectionWarnings } from '#simulator/pmxcfs/section-config.ts';
 import type { Process } from '../types.ts';
 import type { Parameters } from './declaration.ts';
 

@@ -1,7 +1,7 @@
 /** Parses and validates the arguments of a Proxmox VE command, with the error messages of the real tools. */
 
-import { valueError } from '../../simulator/settings/check.ts';
-import { normaliseBoolean, parseBoolean, splitList } from '../../simulator/settings/values.ts';
+import { valueError } from '#simulator/settings/check.ts';
+import { normaliseBoolean, parseBoolean, splitList } from '#simulator/settings/values.ts';
 import {
   type CommandDeclaration,
   findOption,

@@ -1,5 +1,5 @@
 /** Prints API results according to the output format options that all Proxmox VE tools share. */
-import { bytesText, durationText } from '../../simulator/os/format.ts';
+import { bytesText, durationText } from '#simulator/os/format.ts';
 import {
   type ApiObject,
   type ApiValue,

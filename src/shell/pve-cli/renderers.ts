@@ -1,6 +1,6 @@
 /** Human-readable value formats of the Proxmox VE tools (PVE::Format). */
-import type { World } from '../../simulator/cluster.ts';
-import { clockText, dateText, timezoneOf, toWallTime } from '../../simulator/os/wall-clock.ts';
+import type { World } from '#simulator/cluster.ts';
+import { clockText, dateText, timezoneOf, toWallTime } from '#simulator/os/wall-clock.ts';
 
 /** Formats a fraction as a percentage, such as `1.27%`. */
 export function fractionText(value: number): string {

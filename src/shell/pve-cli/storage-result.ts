@@ -1,6 +1,6 @@
 /** Turns a refusal of the simulator's storage layer into the error of a Proxmox VE tool. */
-import { storageRefusalText } from '../../simulator/storage/texts.ts';
-import type { StorageResult } from '../../simulator/storage/types.ts';
+import { storageRefusalText } from '#simulator/storage/texts.ts';
+import type { StorageResult } from '#simulator/storage/types.ts';
 import { fail } from './errors.ts';
 
 /**

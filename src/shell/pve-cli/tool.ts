@@ -1,6 +1,6 @@
 /** Builds shell programs from the declarations of Proxmox VE tools. */
 
-import { ClusterFileError } from '../../simulator/ha/cluster-error.ts';
+import { ClusterFileError } from '#simulator/ha/cluster-error.ts';
 import { syncProgram } from '../sync-program.ts';
 import type { Completion, Process, Program, ProgramRun } from '../types.ts';
 import { reportMissingPmxcfs } from './cluster-service.ts';

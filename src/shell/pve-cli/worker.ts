@@ -1,6 +1,6 @@
 /** Runs a command as a Proxmox VE worker task, whose output goes to both the terminal and the task log. */
-import { allocatePid } from '../../simulator/os/units.ts';
-import { endTask, startTask, type TaskSpec, workerPid, writeTaskLog } from '../../simulator/tasks/tasks.ts';
+import { allocatePid } from '#simulator/os/units.ts';
+import { endTask, startTask, type TaskSpec, workerPid, writeTaskLog } from '#simulator/tasks/tasks.ts';
 import type { Process, ProgramRun } from '../types.ts';
 import { PveError } from './errors.ts';
 

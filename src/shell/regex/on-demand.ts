@@ -1,5 +1,5 @@
 /** Regular expressions for code that rarely needs them: the engine is downloaded on first use. */
-import { LazyFunctions } from '../../simulator/kernel/missing-code.ts';
+import { LazyFunctions } from '#simulator/kernel/missing-code.ts';
 
 export const regexEngine = new LazyFunctions('regular expressions', async () => {
   const { compileRegex } = await import('./compile.ts');

@@ -1,4 +1,4 @@
-import { kernelReleaseOf } from '../../simulator/os/release.ts';
+import { kernelReleaseOf } from '#simulator/os/release.ts';
 import { readFile } from '../files.ts';
 import type { ShellContext } from '../types.ts';
 

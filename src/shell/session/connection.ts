@@ -1,7 +1,7 @@
 /** Opens, closes and reconnects terminal sessions. */
 
-import type { Lang } from '../../i18n/language.ts';
-import { allocatePid } from '../../simulator/os/units.ts';
+import type { Lang } from '#i18n/language.ts';
+import { allocatePid } from '#simulator/os/units.ts';
 import { loginEnvironment } from '../environment.ts';
 import type { SessionState, ShellWorld } from '../types.ts';
 import { loginBanner } from './banner.ts';
@@ -10,7 +10,7 @@ import { recordLogin, recordLogout } from './logins.ts';
 import { ConnectionLost, type ShellRuntime } from './shell.ts';
 import { showPrompt } from './typing.ts';
 
-declare module '../../simulator/kernel/types.ts' {
+declare module '#simulator/kernel/types.ts' {
   interface TimerMap {
     /** Ends a host's sessions because it has failed or is shutting down. */
     'shell.hang-up': { host: string; reason: 'lost' | 'closed' };

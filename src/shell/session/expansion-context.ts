@@ -1,6 +1,6 @@
 /** Connects word expansion to a shell: globbing, `$(…)` and dynamic variables such as `RANDOM`. */
 
-import { appendContent } from '../../simulator/os/files/content.ts';
+import { appendContent } from '#simulator/os/files/content.ts';
 import { hostnameOf } from '../container.ts';
 import { createDetachedSlot, type FrameOf } from '../frames.ts';
 import type { ExpansionContext } from '../language/expansion.ts';

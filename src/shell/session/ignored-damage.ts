@@ -3,14 +3,14 @@
  * can point this out.
  */
 
-import { guestConfig } from '../../simulator/guests/config.ts';
-import { attachedDisks } from '../../simulator/guests/disks.ts';
-import { memoize } from '../../simulator/kernel/memoize.ts';
-import { localFileSystem } from '../../simulator/os/files/filesystem.ts';
-import { isRootFull } from '../../simulator/os/files/local-space.ts';
-import { isWritable, runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
-import { writeWithoutSpace } from '../../simulator/storage/guest-writes.ts';
-import { storageOf } from '../../simulator/storage/volume-id.ts';
+import { guestConfig } from '#simulator/guests/config.ts';
+import { attachedDisks } from '#simulator/guests/disks.ts';
+import { memoize } from '#simulator/kernel/memoize.ts';
+import { localFileSystem } from '#simulator/os/files/filesystem.ts';
+import { isRootFull } from '#simulator/os/files/local-space.ts';
+import { isWritable, runningPmxcfs } from '#simulator/pmxcfs/cluster-status.ts';
+import { writeWithoutSpace } from '#simulator/storage/guest-writes.ts';
+import { storageOf } from '#simulator/storage/volume-id.ts';
 import { expandNames } from '../not-simulated.ts';
 import type { ShellContext } from '../types.ts';
 

@@ -1,8 +1,8 @@
 /** Matches the ZFS `property=value` settings that the simulator stores without simulating their effect. */
-import type { World } from '../../simulator/cluster.ts';
-import { importedPools } from '../../simulator/zfs/pool-state.ts';
-import type { Pool } from '../../simulator/zfs/types.ts';
-import { liveTopLevels } from '../../simulator/zfs/vdev/tree.ts';
+import type { World } from '#simulator/cluster.ts';
+import { importedPools } from '#simulator/zfs/pool-state.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { liveTopLevels } from '#simulator/zfs/vdev/tree.ts';
 
 const IGNORED_DATASET_SETTINGS =
   /^(?:share(?:nfs|smb)=(?!off$).*|snapdir=(?!hidden).*|snapdev=visible|volmode=none|(?:exec|overlay)=off|zoned=on|primarycache=(?!all).*|casesensitivity=insensitive)$/;

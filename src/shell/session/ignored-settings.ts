@@ -3,15 +3,15 @@
  * resulting state, so it does not matter which command or editor wrote them.
  */
 
-import type { World } from '../../simulator/cluster.ts';
-import { GUEST_PARSERS } from '../../simulator/guests/config.ts';
-import { readText } from '../../simulator/ha/live/files.ts';
-import { memoize } from '../../simulator/kernel/memoize.ts';
-import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
-import { datacenterConfig } from '../../simulator/pmxcfs/datacenter.ts';
-import { type GuestType, guestOption } from '../../simulator/settings/guest-options.ts';
-import { readProperties } from '../../simulator/settings/property-string.ts';
-import { parameterNames } from '../../simulator/zfs/parameters.ts';
+import type { World } from '#simulator/cluster.ts';
+import { GUEST_PARSERS } from '#simulator/guests/config.ts';
+import { readText } from '#simulator/ha/live/files.ts';
+import { memoize } from '#simulator/kernel/memoize.ts';
+import { runningPmxcfs } from '#simulator/pmxcfs/cluster-status.ts';
+import { datacenterConfig } from '#simulator/pmxcfs/datacenter.ts';
+import { type GuestType, guestOption } from '#simulator/settings/guest-options.ts';
+import { readProperties } from '#simulator/settings/property-string.ts';
+import { parameterNames } from '#simulator/zfs/parameters.ts';
 import { expandNames, ignoredNote } from '../not-simulated.ts';
 import { ignoredDamage } from './ignored-damage.ts';
 import { ignoredProperties } from './ignored-properties.ts';

@@ -1,15 +1,15 @@
 /** The inputs that a terminal or the web interface sends to the shell, and their schemas. */
 
 import * as z from 'zod/mini';
-import { LANGUAGES, type Lang } from '../../i18n/language.ts';
-import { inputName as name } from '../../simulator/kernel/input-name.ts';
+import { LANGUAGES, type Lang } from '#i18n/language.ts';
+import { inputName as name } from '#simulator/kernel/input-name.ts';
 
 import type { Request } from '../types.ts';
 
 /** Control keys. Their effect depends on the running program. */
 export type ControlKey = 'ctrl-c' | 'ctrl-d' | 'ctrl-z' | 'ctrl-l';
 
-declare module '../../simulator/kernel/types.ts' {
+declare module '#simulator/kernel/types.ts' {
   interface InputMap {
     /** Logs in on a host, in a new tab or in one whose connection was lost. */
     'shell.open': { session: string; host: string; columns?: number; rows?: number; lang?: Lang };

@@ -1,15 +1,15 @@
 /** Sends signals to jobs, services, VMs and task workers. */
 
-import { residentVms } from '../../simulator/guests/host-memory.ts';
-import { endGuest } from '../../simulator/guests/lifecycle.ts';
-import { locksOf, releaseLocks } from '../../simulator/os/locks.ts';
-import type { HeldLock } from '../../simulator/os/types.ts';
-import { endUnit, killUnit } from '../../simulator/os/units.ts';
-import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
-import { stopPmxcfs } from '../../simulator/pmxcfs/daemon.ts';
-import { sshProcessesOf } from '../../simulator/replication/run-state.ts';
-import { loseTask } from '../../simulator/tasks/tasks.ts';
-import { parseUpid } from '../../simulator/tasks/upid.ts';
+import { residentVms } from '#simulator/guests/host-memory.ts';
+import { endGuest } from '#simulator/guests/lifecycle.ts';
+import { locksOf, releaseLocks } from '#simulator/os/locks.ts';
+import type { HeldLock } from '#simulator/os/types.ts';
+import { endUnit, killUnit } from '#simulator/os/units.ts';
+import { runningPmxcfs } from '#simulator/pmxcfs/cluster-status.ts';
+import { stopPmxcfs } from '#simulator/pmxcfs/daemon.ts';
+import { sshProcessesOf } from '#simulator/replication/run-state.ts';
+import { loseTask } from '#simulator/tasks/tasks.ts';
+import { parseUpid } from '#simulator/tasks/upid.ts';
 import { NotSimulated } from '../not-simulated.ts';
 import type { BackgroundJob } from '../types.ts';
 import type { Coroutine } from './coroutine.ts';

@@ -1,6 +1,6 @@
 /** Resolves a command name to a program, based on `PATH` and the installed packages. */
 
-import { memoize } from '../../simulator/kernel/memoize.ts';
+import { memoize } from '#simulator/kernel/memoize.ts';
 import { type ExecTarget, runsInContainers } from '../container.ts';
 import { getVariable } from '../environment.ts';
 import type { Program, ShellContext } from '../types.ts';

@@ -1,8 +1,8 @@
 /** Runs one program: builds its `Process` object and connects its input and output. */
 
-import { appendContent } from '../../simulator/os/files/content.ts';
-import { normalise } from '../../simulator/os/files/paths.ts';
-import type { Errno } from '../../simulator/os/types.ts';
+import { appendContent } from '#simulator/os/files/content.ts';
+import { normalise } from '#simulator/os/files/paths.ts';
+import type { Errno } from '#simulator/os/types.ts';
 import { createDetachedSlot, enterFrame, type FrameOf, type FrameSlot, waitIn } from '../frames.ts';
 import { limitedText } from '../limits.ts';
 import {

@@ -4,7 +4,7 @@ import { NotSimulated } from '../not-simulated.ts';
 import type { Shell } from './shell.ts';
 import { substituteNote } from './substitutes.ts';
 
-declare module '../../simulator/kernel/types.ts' {
+declare module '#simulator/kernel/types.ts' {
   interface EventMap {
     /** A program threw an exception: a bug in the simulator, not a mistake of the learner. */
     'shell.program-failed': { program: string; reason: string };

@@ -1,6 +1,6 @@
 /** Runs the web interface's requests, each in its own session, so that a busy terminal cannot block them. */
-import { allocatePid } from '../../simulator/os/units.ts';
-import { endTask, startTask, writeTaskLog } from '../../simulator/tasks/tasks.ts';
+import { allocatePid } from '#simulator/os/units.ts';
+import { endTask, startTask, writeTaskLog } from '#simulator/tasks/tasks.ts';
 import { nextRequestNumber, requestError, requestOutput, requestSession } from '../requests.ts';
 import type { Request, RequestState, ShellWorld } from '../types.ts';
 import { newSession } from './connection.ts';

@@ -27,7 +27,7 @@ export interface LineSource {
   ended(coroutine: Coroutine): void;
 }
 
-declare module '../../simulator/kernel/types.ts' {
+declare module '#simulator/kernel/types.ts' {
   interface TimerMap {
     /** Wakes a coroutine after a timed wait or a pause. */
     'shell.wake': { coroutine: number };

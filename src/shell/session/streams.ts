@@ -1,14 +1,8 @@
 /** A command's standard streams: pipes, files and callbacks. */
 
-import {
-  appendContent,
-  byteLength,
-  isBulk,
-  joinContent,
-  sliceContent,
-} from '../../simulator/os/files/content.ts';
-import { hasLineFeed, splitFirstLine, splitLines } from '../../simulator/os/files/content-text.ts';
-import type { Errno } from '../../simulator/os/types.ts';
+import { appendContent, byteLength, isBulk, joinContent, sliceContent } from '#simulator/os/files/content.ts';
+import { hasLineFeed, splitFirstLine, splitLines } from '#simulator/os/files/content-text.ts';
+import type { Errno } from '#simulator/os/types.ts';
 import { cloneFile, type PathContext, statFile, writeFile, writeFileAt } from '../files.ts';
 import { COST, chargeWork, limitedText } from '../limits.ts';
 import { charactersOf } from '../plain-text.ts';

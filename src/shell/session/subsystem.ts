@@ -1,8 +1,8 @@
 /** The shell subsystem: receives terminal input, runs commands in virtual time and writes their output to the World. */
 
 import * as z from 'zod/mini';
-import { failOnMissingCode } from '../../simulator/kernel/missing-code.ts';
-import type { Subsystem } from '../../simulator/kernel/types.ts';
+import { failOnMissingCode } from '#simulator/kernel/missing-code.ts';
+import type { Subsystem } from '#simulator/kernel/types.ts';
 import { containerKey } from '../container.ts';
 import { withWorkBudget } from '../limits.ts';
 import { ProgramTable } from '../programs/program-table.ts';

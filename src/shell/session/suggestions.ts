@@ -1,7 +1,7 @@
 /** Suggests the program, subcommand or name that a mistyped one was probably meant to be. */
-import { clusterGuests } from '../../simulator/guests/config.ts';
-import { unitTable } from '../../simulator/os/unit-table.ts';
-import { storagesOf } from '../../simulator/storage/config.ts';
+import { clusterGuests } from '#simulator/guests/config.ts';
+import { unitTable } from '#simulator/os/unit-table.ts';
+import { storagesOf } from '#simulator/storage/config.ts';
 import { didYouMeanNote, nearNames } from '../near-names.ts';
 import type { ShellWorld } from '../types.ts';
 import { findProgram } from './lookup.ts';

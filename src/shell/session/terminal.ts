@@ -1,6 +1,6 @@
 /** Buffers terminal output and writes it to the World in as few chunks as possible. */
-import { joinContent } from '../../simulator/os/files/content.ts';
-import { printableText } from '../../simulator/os/files/content-text.ts';
+import { joinContent } from '#simulator/os/files/content.ts';
+import { printableText } from '#simulator/os/files/content-text.ts';
 import type { OutputChunk, ShellWorld } from '../types.ts';
 
 type Stream = OutputChunk['stream'];

@@ -1,5 +1,5 @@
 /** Routes keyboard input to the prompt or to a running program, and buffers lines typed ahead. */
-import { updateStorageWarnings } from '../../simulator/storage/status-daemon.ts';
+import { updateStorageWarnings } from '#simulator/storage/status-daemon.ts';
 import type { FrameOf } from '../frames.ts';
 import { Interrupted } from '../interrupted.ts';
 import type { List } from '../language/syntax.ts';

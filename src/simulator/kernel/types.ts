@@ -8,7 +8,7 @@ export type Json = null | boolean | number | string | readonly Json[] | { readon
 
 /**
  * The payload of each timer kind. A subsystem adds its kinds by declaration merging:
- * `declare module '../kernel/types.ts' { interface TimerMap { 'quorum.token-lost': { host: string } } }`.
+ * `declare module './types.ts' { interface TimerMap { 'quorum.token-lost': { host: string } } }`.
  */
 export interface TimerMap {}
 

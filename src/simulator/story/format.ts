@@ -1,8 +1,8 @@
 /** Formats the steps, waits and obstacles of a fault story as sentences. */
 
-import { spanText } from '../../i18n/duration.ts';
-import type { Lang, Translated } from '../../i18n/language.ts';
-import { plural } from '../../i18n/plural.ts';
+import { spanText } from '#i18n/duration.ts';
+import type { Lang, Translated } from '#i18n/language.ts';
+import { plural } from '#i18n/plural.ts';
 import { obstacleSentences } from './obstacle-sentences.ts';
 import type { Obstacle } from './outages.ts';
 import { type SentenceParams, sentences, waitPhrases } from './sentences.ts';

@@ -1,6 +1,6 @@
 /** German and English sentences for each step of a fault story and each kind of wait. */
 
-import { plural } from '../../i18n/plural.ts';
+import { plural } from '#i18n/plural.ts';
 import type { StepDetailsOf, StepKind, WaitReason } from './step.ts';
 
 /** The parameters of a sentence. */

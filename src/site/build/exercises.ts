@@ -1,7 +1,7 @@
 /** Compiles the built-in exercises for pages: one module for each revision and language, and an index of them. */
 import { resolve } from 'node:path';
-import { DEMO_ID } from '../../course/exercise/play.ts';
-import { LANGUAGES, type Lang } from '../../i18n/language.ts';
+import { DEMO_ID } from '#course/exercise/play.ts';
+import { LANGUAGES, type Lang } from '#i18n/language.ts';
 import { type CatalogEntry, readCatalog } from '../exercises/catalog.ts';
 import { compileSource, LABS_FOLDER } from '../exercises/files.ts';
 import type { GeneratedModules } from './generated-modules.ts';

@@ -1,7 +1,7 @@
 /** The first use of a glossary term in a lesson becomes a link to the glossary that shows the definition on hover and focus. */
 
 import { defineMdastPlugin, type MdastNode, type MdastPluginEntry } from 'satteri';
-import { type Lang, splitLanguage } from '../../i18n/language.ts';
+import { type Lang, splitLanguage } from '#i18n/language.ts';
 import { findLesson } from '../course/course-map.ts';
 import { type GlossaryEntry, parseGlossary, termPath } from '../glossary/entry.ts';
 import { createFirstUseTracker, type FirstUseTracker, type Piece } from '../glossary/first-uses.ts';

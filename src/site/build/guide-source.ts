@@ -1,6 +1,6 @@
 /** Turns the source of a how-to guide into what the page shows: steps get their frame, probes their answers, and all parts their keys. */
 import { type MdastNode, mdxToMdast } from 'satteri';
-import type { Lang } from '../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { attribute, childrenOf, componentOf, descendantsOf, isHeading, lineOf } from '../how-to/mdx-nodes.ts';
 import { blocksOfStep, partKeys, sectionsOf } from '../how-to/page-parts.ts';
 import { guideTexts } from '../how-to/texts.ts';

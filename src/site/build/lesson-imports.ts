@@ -1,7 +1,7 @@
 /** Automatically imports the components that a lesson's MDX uses, so that authors need no import statements. */
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { splitLanguage } from '../../i18n/language.ts';
+import { splitLanguage } from '#i18n/language.ts';
 import { withGuideParts } from './guide-source.ts';
 import { wrappedWidgets } from './wrappers.ts';
 

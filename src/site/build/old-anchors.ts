@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import { satteriHeadingIdsPlugin } from '@astrojs/markdown-satteri';
 import { defineHastPlugin, type HastNode, type HastPluginEntry } from 'satteri';
-import { splitLanguage } from '../../i18n/language.ts';
+import { splitLanguage } from '#i18n/language.ts';
 import {
   anchorProblems,
   isOnOtherPage,

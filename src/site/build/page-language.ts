@@ -5,7 +5,7 @@
  */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { FALLBACK_LANGUAGE, isLang, LANGUAGES, type Lang, splitLanguage } from '../../i18n/language.ts';
+import { FALLBACK_LANGUAGE, isLang, LANGUAGES, type Lang, splitLanguage } from '#i18n/language.ts';
 import { reachable } from './graph.ts';
 import type { SiteFiles } from './site-files.ts';
 

@@ -2,8 +2,8 @@
 import renderer from '@astrojs/preact/server.js';
 import type { NamedSSRLoadedRendererValue, SSRResult } from 'astro';
 import { type ComponentType, h, options, type VNode } from 'preact';
-import type { Lang } from '../../i18n/language.ts';
-import { LangContext } from '../../widgets/ui/frame/lang.ts';
+import type { Lang } from '#i18n/language.ts';
+import { LangContext } from '#widgets/ui/frame/lang.ts';
 
 // Preact needs `translate={false}` in the browser, but leaves it out of the HTML, and hydration adds no attributes.
 const { vnode: nextHook } = options;

@@ -2,7 +2,7 @@
  * Adds preload links for a page's declared widgets, so that the browser requests all their scripts at once instead of one
  * import after the other. `finish-site.ts` calls it for every page; docs/code/performance.md shows the order of a start.
  */
-import { languageFolder, splitLanguage } from '../../i18n/language.ts';
+import { languageFolder, splitLanguage } from '#i18n/language.ts';
 import { inlineScript } from './bundle-script.ts';
 import {
   type BuiltIsland,

@@ -1,4 +1,4 @@
-import { LANGUAGES, languageFolder } from '../../i18n/language.ts';
+import { LANGUAGES, languageFolder } from '#i18n/language.ts';
 import { buildIndex } from '../search/build-index.ts';
 import { INDEX_FILE } from '../search/index-file.ts';
 import type { SiteFiles } from './site-files.ts';

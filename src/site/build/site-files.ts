@@ -2,7 +2,7 @@
 
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { LANGUAGES, type Lang, splitLanguage } from '../../i18n/language.ts';
+import { LANGUAGES, type Lang, splitLanguage } from '#i18n/language.ts';
 import { INDEX_FILE } from '../search/index-file.ts';
 
 /** Content by path. Paths are relative to the site's root and use forward slashes. */

@@ -11,14 +11,14 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseFrontmatter } from 'astro/markdown';
-import { LANGUAGES, type Lang, languageFolder, ROOT_LANGUAGE } from '../../i18n/language.ts';
+import { LANGUAGES, type Lang, languageFolder, ROOT_LANGUAGE } from '#i18n/language.ts';
 import {
   chosenSlides,
   QUESTIONS_PAGE,
   toDeckChoice,
   totalSeconds,
   WEBINAR_SLIDES,
-} from '../../presenter/slides.ts';
+} from '#presenter/slides.ts';
 import { type CourseModule, lessonSlug, readCourse } from '../course/course-map.ts';
 import { COURSE_FILE } from '../course/course-schema.ts';
 import { closingSlides, openingSlides } from '../presenter/module-slides.ts';

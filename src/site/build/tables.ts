@@ -1,7 +1,7 @@
 /** Puts each table in a scrolling frame, so that a wide table never widens the page. */
 
 import { defineHastPlugin } from 'satteri';
-import { splitLanguage } from '../../i18n/language.ts';
+import { splitLanguage } from '#i18n/language.ts';
 import { siteTexts } from '../lang.ts';
 
 /** Wraps every Markdown table. The frame is focusable and labelled, so that keyboard users can scroll it. */

@@ -3,8 +3,8 @@
  * imports.
  */
 
-import { RETRY_EVENT } from '../../widgets/ui/frame/download-notice.ts';
-import { importWithRetry, isDownloadError } from '../../widgets/ui/frame/import-with-retry.ts';
+import { RETRY_EVENT } from '#widgets/ui/frame/download-notice.ts';
+import { importWithRetry, isDownloadError } from '#widgets/ui/frame/import-with-retry.ts';
 
 const downloadScript = (url: string) =>
   importWithRetry(() => import(/* @vite-ignore */ new URL(url, location.href).href));

@@ -1,7 +1,7 @@
 /** What a figure does without an island: "Copy link", the way back from its widget, and its stills for print. */
-import { announceNow, prepareLiveRegion } from '../../widgets/ui/announce/announce.ts';
-import { writeAnchor } from '../../widgets/ui/frame/address.ts';
-import { copyText } from '../../widgets/ui/frame/copy-text.ts';
+import { announceNow, prepareLiveRegion } from '#widgets/ui/announce/announce.ts';
+import { writeAnchor } from '#widgets/ui/frame/address.ts';
+import { copyText } from '#widgets/ui/frame/copy-text.ts';
 
 const MESSAGE_MS = 4000;
 

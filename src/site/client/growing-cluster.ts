@@ -1,6 +1,6 @@
 /** Gives the cluster of `GrowingCluster.astro` the pieces of the lessons that the learner has done or may skip. */
-import { skippableLessons } from '../../course/progress/progress.ts';
-import { progressStore } from '../../widgets/ui/progress/store.ts';
+import { skippableLessons } from '#course/progress/progress.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 
 interface Growth {
   readonly pieces: readonly { readonly name: string; readonly lesson: string; readonly caption: string }[];

@@ -1,5 +1,5 @@
 /** Opens the "In depth" sections and the figures' "More controls" that a link points into, by its anchor or by a widget's saved state. */
-import { parseFragment, trimPunctuation } from '../../widgets/ui/frame/fragment.ts';
+import { parseFragment, trimPunctuation } from '#widgets/ui/frame/fragment.ts';
 
 const FOLDS = ':is(.in-depth, .live-more)';
 

@@ -1,6 +1,6 @@
 /** Astro's Preact renderer, extended so that an island can finish asynchronous work before it hydrates. */
 import renderer from '@astrojs/preact/client.js';
-import { whenOpened } from '../../widgets/ui/browser/prerendering.ts';
+import { whenOpened } from '#widgets/ui/browser/prerendering.ts';
 import { isWorkbench } from './next-page/rules.ts';
 
 type Render = ReturnType<typeof renderer>;

@@ -2,8 +2,8 @@
  * Keeps the reader's section across a language switch. The anchors of headings are translated, so the link carries the
  * heading's position as well: both languages have the same headings.
  */
-import { partInAddress, writePart } from '../../widgets/ui/frame/address.ts';
-import { formatFragment, parseFragment, withPart } from '../../widgets/ui/frame/fragment.ts';
+import { partInAddress, writePart } from '#widgets/ui/frame/address.ts';
+import { formatFragment, parseFragment, withPart } from '#widgets/ui/frame/fragment.ts';
 
 const PART = 'section';
 /** The share of the window's height above which a heading counts as reached. */

@@ -1,18 +1,18 @@
 /** Gives immediate feedback on a lesson's check questions. Without this script, the button leads to the solution. */
 
-import { isObject } from '../../course/base/json.ts';
-import { type Answer, type Grade, grade } from '../../course/quiz/grade.ts';
-import { isTooHigh } from '../../course/quiz/grade-number.ts';
-import { idOfKey } from '../../course/quiz/key.ts';
-import type { LocalQuestion } from '../../course/quiz/local-question.ts';
-import { toLang } from '../../i18n/language.ts';
-import { type AnswerState, optionState } from '../../widgets/study/quiz/answer-state.ts';
-import { saveLessonAnswer } from '../../widgets/study/quiz/lesson-answer.ts';
-import { addMissedCard } from '../../widgets/study/quiz/missed.ts';
-import { announceChanges } from '../../widgets/ui/announce/announced.ts';
-import { answerNote } from '../../widgets/ui/controls/reading-note.ts';
-import { progressStore } from '../../widgets/ui/progress/store.ts';
-import { mapCode, plain } from '../../widgets/ui/text/backticks.ts';
+import { isObject } from '#course/base/json.ts';
+import { type Answer, type Grade, grade } from '#course/quiz/grade.ts';
+import { isTooHigh } from '#course/quiz/grade-number.ts';
+import { idOfKey } from '#course/quiz/key.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
+import { toLang } from '#i18n/language.ts';
+import { type AnswerState, optionState } from '#widgets/study/quiz/answer-state.ts';
+import { saveLessonAnswer } from '#widgets/study/quiz/lesson-answer.ts';
+import { addMissedCard } from '#widgets/study/quiz/missed.ts';
+import { announceChanges } from '#widgets/ui/announce/announced.ts';
+import { answerNote } from '#widgets/ui/controls/reading-note.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
+import { mapCode, plain } from '#widgets/ui/text/backticks.ts';
 
 type Reason = Extract<Grade, { verdict: 'unclear' }>['reason'];
 

@@ -1,7 +1,7 @@
 /** Applies the course's merged lessons to the saved progress: now, and after an import or a write by another tab. */
-import { withSuccessors } from '../../course/progress/merged-lessons.ts';
-import { progressStore } from '../../widgets/ui/progress/store.ts';
-import { successorsOfPage } from '../../widgets/ui/progress/successors.ts';
+import { withSuccessors } from '#course/progress/merged-lessons.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
+import { successorsOfPage } from '#widgets/ui/progress/successors.ts';
 
 export function followMergedLessons(): void {
   const successors = successorsOfPage();

@@ -1,8 +1,8 @@
 /** Updates the "next step" links of `NextLink.astro` and `ContinueButton.astro` whenever the learner's progress changes. */
-import type { LearningPath } from '../../course/progress/learning-path.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { nextLink, pathInPackage } from '../../widgets/study/progress/next-link.ts';
-import { progressStore } from '../../widgets/ui/progress/store.ts';
+import type { LearningPath } from '#course/progress/learning-path.ts';
+import type { Lang } from '#i18n/language.ts';
+import { nextLink, pathInPackage } from '#widgets/study/progress/next-link.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 
 interface LinkData {
   readonly lang: Lang;

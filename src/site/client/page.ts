@@ -1,7 +1,7 @@
 /** The script that every page runs: input recovery, URL fragment handling, reading progress, sidebar and search. */
 
-import { whenOpened } from '../../widgets/ui/browser/prerendering.ts';
-import { followAddress } from '../../widgets/ui/frame/address.ts';
+import { whenOpened } from '#widgets/ui/browser/prerendering.ts';
+import { followAddress } from '#widgets/ui/frame/address.ts';
 import { ignoreDoubleClicks } from './double-clicks.ts';
 import { recoverFailedScripts } from './failed-scripts.ts';
 import { enableFigures } from './figures.ts';

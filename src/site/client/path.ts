@@ -5,10 +5,10 @@ import {
   type LearningPath,
   solvedDrills,
   stopOf,
-} from '../../course/progress/learning-path.ts';
-import { nextStep } from '../../course/progress/next-step.ts';
-import { fillPlaceholders } from '../../i18n/placeholders.ts';
-import { progressStore } from '../../widgets/ui/progress/store.ts';
+} from '#course/progress/learning-path.ts';
+import { nextStep } from '#course/progress/next-step.ts';
+import { fillPlaceholders } from '#i18n/placeholders.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 import { drawProgress } from './progress-marks.ts';
 
 interface PathData {

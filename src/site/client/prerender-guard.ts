@@ -3,7 +3,7 @@
  * then, the page drops its writes and reloads. Merely reading the saved progress does not count, because the record
  * changes all the time, and its store and `ownership.ts` follow the changes.
  */
-import { PROGRESS_KEY_PREFIX } from '../../widgets/ui/browser/storage-keys.ts';
+import { PROGRESS_KEY_PREFIX } from '#widgets/ui/browser/storage-keys.ts';
 
 export function guardPrerendering(): void {
   if (!('prerendering' in document && document.prerendering)) return;

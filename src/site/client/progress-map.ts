@@ -1,7 +1,7 @@
 /** Fills in each `ShortCourseStatus.astro`: the learner's result in the short course. */
-import { type ShortCourseOutline, shortCourseProgress } from '../../course/progress/short-course.ts';
-import { fillPlaceholders } from '../../i18n/placeholders.ts';
-import { progressStore } from '../../widgets/ui/progress/store.ts';
+import { type ShortCourseOutline, shortCourseProgress } from '#course/progress/short-course.ts';
+import { fillPlaceholders } from '#i18n/placeholders.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 
 interface StatusData {
   readonly outline: ShortCourseOutline;

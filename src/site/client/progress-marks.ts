@@ -1,7 +1,7 @@
 /** Shows the marks of `ItemLink.astro`: on finished lessons, labs and passed quizzes, and on lessons that can be skipped. */
-import { isPartQuizPassed, skippableLessons } from '../../course/progress/progress.ts';
-import { readEntry, type SavedProgress } from '../../course/progress/saved-progress.ts';
-import type { Section } from '../../course/progress/sections.ts';
+import { isPartQuizPassed, skippableLessons } from '#course/progress/progress.ts';
+import { readEntry, type SavedProgress } from '#course/progress/saved-progress.ts';
+import type { Section } from '#course/progress/sections.ts';
 
 export function drawProgress(record: SavedProgress): void {
   const skipped = skippableLessons(record);

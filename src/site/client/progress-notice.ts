@@ -3,8 +3,8 @@
  * work is lost.
  */
 
-import { saveJsonFile } from '../../widgets/ui/browser/save-file.ts';
-import { readSessionStorage, writeSessionStorage } from '../../widgets/ui/browser/web-storage.ts';
+import { saveJsonFile } from '#widgets/ui/browser/save-file.ts';
+import { readSessionStorage, writeSessionStorage } from '#widgets/ui/browser/web-storage.ts';
 import {
   exportRefusedWork,
   REFUSED_EVENT,
@@ -12,9 +12,9 @@ import {
   refusedWork,
   SAVE_EVENT,
   storeOrReport,
-} from '../../widgets/ui/frame/unsaved.ts';
-import { downloadProgress } from '../../widgets/ui/progress/export.ts';
-import { progressStore } from '../../widgets/ui/progress/store.ts';
+} from '#widgets/ui/frame/unsaved.ts';
+import { downloadProgress } from '#widgets/ui/progress/export.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 
 const DISMISSED_KEY = 'quorate-dismissed';
 

@@ -2,11 +2,11 @@
  * Marks a lesson as read when the learner presses the button, follows the link to the next step, has answered all its
  * questions, or reaches its end after some reading time.
  */
-import { withLessonRead } from '../../course/progress/added-lessons.ts';
-import { BUILD_A_CLUSTER_ID } from '../../course/progress/progress.ts';
-import { withEntry } from '../../course/progress/saved-progress.ts';
-import { requestPersistence } from '../../widgets/ui/browser/persist.ts';
-import { progressStore } from '../../widgets/ui/progress/store.ts';
+import { withLessonRead } from '#course/progress/added-lessons.ts';
+import { BUILD_A_CLUSTER_ID } from '#course/progress/progress.ts';
+import { withEntry } from '#course/progress/saved-progress.ts';
+import { requestPersistence } from '#widgets/ui/browser/persist.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 import { drawProgress } from './progress-marks.ts';
 import { reportProgressProblems } from './progress-notice.ts';
 

@@ -1,7 +1,7 @@
 /** Fills in the recap and the practice button of `WaysIn.astro`. */
-import { hasPractisedToday, START_FRAGMENT } from '../../course/practice/today.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { progressStore } from '../../widgets/ui/progress/store.ts';
+import { hasPractisedToday, START_FRAGMENT } from '#course/practice/today.ts';
+import type { Lang } from '#i18n/language.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 import { type LessonSummary, practiceLabel, recapText } from '../landing/recap.ts';
 
 interface RecapData {

@@ -2,14 +2,14 @@
  * Handles the Run buttons of commands in lessons. A transcript's step runs on that transcript's own cluster; a single
  * command runs in the page's terminal.
  */
-import type { Transcript } from '../../course/run/transcript.ts';
-import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
-import { sendToTerminal } from '../../widgets/workbench/inbox.ts';
+import type { Transcript } from '#course/run/transcript.ts';
+import { importWithRetry } from '#widgets/ui/frame/import-with-retry.ts';
+import { sendToTerminal } from '#widgets/workbench/inbox.ts';
 import { loadTerminalStyles } from './terminal-styles.ts';
 
 async function loadDock() {
   const styles = loadTerminalStyles();
-  const dock = await importWithRetry(() => import('../../widgets/activities/transcript/mount.tsx'));
+  const dock = await importWithRetry(() => import('#widgets/activities/transcript/mount.tsx'));
   await styles;
   return dock;
 }

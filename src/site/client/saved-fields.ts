@@ -1,7 +1,7 @@
 /**
  * Preserves input in widgets whose scripts failed to download, across the page reload that the error message offers.
  */
-import { keepAcrossReload } from '../../widgets/ui/frame/across-reload.ts';
+import { keepAcrossReload } from '#widgets/ui/frame/across-reload.ts';
 
 type Field = HTMLInputElement | HTMLSelectElement;
 

@@ -1,8 +1,8 @@
 /** Runs the queries of the search dialog and renders the results. Loaded when the first letter is typed. */
 
-import { toLang } from '../../i18n/language.ts';
-import { fillPlaceholders } from '../../i18n/placeholders.ts';
-import { plural } from '../../i18n/plural.ts';
+import { toLang } from '#i18n/language.ts';
+import { fillPlaceholders } from '#i18n/placeholders.ts';
+import { plural } from '#i18n/plural.ts';
 import { upstreamLinks } from '../how-to/upstream-links.ts';
 import { createSearch, type Hit } from '../search/engine.ts';
 import { chapterFor, createForumWords } from '../search/external-search.ts';

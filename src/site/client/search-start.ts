@@ -1,5 +1,5 @@
 /** Loads the search module when the user types the first letter. */
-import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
+import { importWithRetry } from '#widgets/ui/frame/import-with-retry.ts';
 
 export function loadSearchOnInput(): void {
   const host = document.querySelector<HTMLElement>('quorate-search');

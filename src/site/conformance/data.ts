@@ -2,11 +2,11 @@
  * The stored result of comparing the simulator with recordings of the real programs, and its texts. The build does
  * not repeat the comparison.
  */
-import stored from '../../../content/conformance.json' with { type: 'json' };
-import de from '../../../content/i18n/conformance.de.json' with { type: 'json' };
-import en from '../../../content/i18n/conformance.en.json' with { type: 'json' };
-import type { Lang } from '../../i18n/language.ts';
-import { tableFor, textsFor } from '../../i18n/texts.ts';
+import stored from '#content/conformance.json' with { type: 'json' };
+import de from '#content/i18n/conformance.de.json' with { type: 'json' };
+import en from '#content/i18n/conformance.en.json' with { type: 'json' };
+import type { Lang } from '#i18n/language.ts';
+import { tableFor, textsFor } from '#i18n/texts.ts';
 import { conformanceSchema } from './schema.ts';
 
 export const conformance = conformanceSchema.parse(stored);

@@ -1,5 +1,5 @@
 /** The modules and lessons of `content/course.yaml`: the one list that sidebar, landing page, progress and checks read. */
-import { requiredWith } from '../../course/progress/added-lessons.ts';
+import { requiredWith } from '#course/progress/added-lessons.ts';
 import { contentFile } from '../build/content-file.ts';
 import {
   COURSE_FILE,

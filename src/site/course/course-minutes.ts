@@ -4,10 +4,10 @@
  */
 
 import { getCollection } from 'astro:content';
-import { EMPTY_PROGRESS } from '../../course/progress/saved-progress.ts';
-import { type ShortCourseOutline, shortCourseProgress } from '../../course/progress/short-course.ts';
-import { SHORT_COURSE_QUIZ_SIZE } from '../../course/quiz/draw.ts';
-import { LANGUAGES, languageFolder } from '../../i18n/language.ts';
+import { EMPTY_PROGRESS } from '#course/progress/saved-progress.ts';
+import { type ShortCourseOutline, shortCourseProgress } from '#course/progress/short-course.ts';
+import { SHORT_COURSE_QUIZ_SIZE } from '#course/quiz/draw.ts';
+import { LANGUAGES, languageFolder } from '#i18n/language.ts';
 import { LESSON_LABS, minutesOf } from '../labs/catalog.ts';
 import type { siteTexts } from '../lang.ts';
 import { LESSON_PAGES, SHORT_COURSE_LESSONS } from './course-map.ts';

@@ -1,10 +1,10 @@
 /** The steps of the course with their pages and names. */
 
-import { PLACEMENT_QUIZ } from '../../course/advice/placement.ts';
-import type { LearningPath, LearningStep } from '../../course/progress/learning-path.ts';
-import { SHORT_COURSE_QUIZ } from '../../course/progress/short-course.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { formatFragment, parseFragment, withPart } from '../../widgets/ui/frame/fragment.ts';
+import { PLACEMENT_QUIZ } from '#course/advice/placement.ts';
+import type { LearningPath, LearningStep } from '#course/progress/learning-path.ts';
+import { SHORT_COURSE_QUIZ } from '#course/progress/short-course.ts';
+import type { Lang } from '#i18n/language.ts';
+import { formatFragment, parseFragment, withPart } from '#widgets/ui/frame/fragment.ts';
 import { BUILD_A_CLUSTER_ID } from '../exercises/catalog.ts';
 import { minutesOf } from '../labs/catalog.ts';
 import { TOUR_SLUG } from '../navigation/sections.ts';

@@ -1,4 +1,4 @@
-import type { Lang } from '../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { pagePath } from '../lang.ts';
 import { LESSON_PAGES } from './course-map.ts';
 

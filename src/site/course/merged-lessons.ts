@@ -1,5 +1,5 @@
 /** The released lessons that `replaces` in `content/course.yaml` lists, each with the lesson that took its place. */
-import { SPLIT_PREFIX, type Successors } from '../../course/progress/merged-lessons.ts';
+import { SPLIT_PREFIX, type Successors } from '#course/progress/merged-lessons.ts';
 import { type CourseLesson, lessonSlug, readCourse } from './course-map.ts';
 
 interface MergedLesson {

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { z } from 'astro/zod';
 import { parse } from 'yaml';
-import { LANGUAGES, type Lang, languageFolder } from '../../i18n/language.ts';
+import { LANGUAGES, type Lang, languageFolder } from '#i18n/language.ts';
 import { contentFile } from '../build/content-file.ts';
 
 export const OLD_ANCHORS_FILE = 'content/old-anchors.yaml';

@@ -1,8 +1,8 @@
 /** Builds the outline of modules, lessons and labs that the progress widgets use. */
 
-import type { ModuleOutline } from '../../course/progress/progress.ts';
-import type { Lang } from '../../i18n/language.ts';
-import type { TitledCourse } from '../../widgets/study/progress/outline.ts';
+import type { ModuleOutline } from '#course/progress/progress.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { TitledCourse } from '#widgets/study/progress/outline.ts';
 import { CATALOG } from '../exercises/index.ts';
 import { loadTickets } from '../exercises/tickets.ts';
 import { GUIDE_LABS, LESSON_LABS } from '../labs/catalog.ts';

@@ -1,4 +1,4 @@
-import type { Lang } from '../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { guideLinksIn } from '../how-to/guides.ts';
 import { pagePath } from '../lang.ts';
 import { lessonLinks } from './lesson-links.ts';

@@ -1,7 +1,7 @@
 /** The lessons, labs, tickets and quizzes that an assignment can name. */
 
-import type { Syllabus, TrainerSyllabus } from '../../course/assignment/syllabus.ts';
-import type { Lang } from '../../i18n/language.ts';
+import type { Syllabus, TrainerSyllabus } from '#course/assignment/syllabus.ts';
+import type { Lang } from '#i18n/language.ts';
 import { BUILD_A_CLUSTER_ID, DUAL_NODE_ID } from '../exercises/catalog.ts';
 import { labIds, loadExercise } from '../exercises/index.ts';
 import { loadTickets } from '../exercises/tickets.ts';

@@ -1,10 +1,10 @@
 /** Renders what the demo shows before any script has run: each step that it offers, or that it is loading. */
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { playingOrder } from '../../course/demo/plan.ts';
-import Demo, { type DemoProps } from '../../widgets/activities/demo/Demo.tsx';
-import { planOfVersion } from '../../widgets/activities/demo/opening.ts';
-import { shopView } from '../../widgets/activities/demo/shop-view.ts';
+import { playingOrder } from '#course/demo/plan.ts';
+import Demo, { type DemoProps } from '#widgets/activities/demo/Demo.tsx';
+import { planOfVersion } from '#widgets/activities/demo/opening.ts';
+import { shopView } from '#widgets/activities/demo/shop-view.ts';
 import { typedDemoAt } from '../worlds/demo-steps.ts';
 
 /** Returns the views by step id, in playing order. Each ends with the data from which `Demo` hydrates it. */

@@ -1,9 +1,9 @@
 /** Extracts the demo's output for its written transcript. */
-import { typedCommands } from '../../course/demo/typed-commands.ts';
-import type { Exercise } from '../../course/exercise/exercise.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { isHighlighted } from '../../widgets/workbench/terminal/line-style.ts';
-import { screenOf } from '../../widgets/workbench/terminal/screen.ts';
+import { typedCommands } from '#course/demo/typed-commands.ts';
+import type { Exercise } from '#course/exercise/exercise.ts';
+import type { Lang } from '#i18n/language.ts';
+import { isHighlighted } from '#widgets/workbench/terminal/line-style.ts';
+import { screenOf } from '#widgets/workbench/terminal/screen.ts';
 import { typedDemoAt } from '../worlds/demo-steps.ts';
 
 /** Returns the lines that the terminal highlights in each step. */

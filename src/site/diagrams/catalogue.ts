@@ -1,5 +1,5 @@
 /** Gives the build the diagrams in `content/diagrams` with their committed SVGs, so that it needs no browser. */
-import type { Lang } from '../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { type DiagramSource, readDiagram, rendererOf, svgFileNameOf } from './source.ts';
 
 type Files = Readonly<Record<string, string>>;

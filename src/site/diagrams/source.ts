@@ -1,6 +1,6 @@
 /** Parses the metadata of a Mermaid diagram, and derives the file name of its rendered SVG. */
 import { createHash } from 'node:crypto';
-import { isLang, type Lang } from '../../i18n/language.ts';
+import { isLang, type Lang } from '#i18n/language.ts';
 
 /** One `content/diagrams/<name>.<lang>.mmd`. */
 export interface DiagramSource {

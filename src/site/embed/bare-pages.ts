@@ -1,8 +1,8 @@
 /** Builds a standalone page for each embeddable widget, by cutting its island out of a built page. */
 
 import { type HTMLElement, parse } from 'node-html-parser';
-import { languageFolder, splitLanguage } from '../../i18n/language.ts';
-import { DEMO_HEIGHT } from '../../widgets/activities/demo/embed-height.ts';
+import { languageFolder, splitLanguage } from '#i18n/language.ts';
+import { DEMO_HEIGHT } from '#widgets/activities/demo/embed-height.ts';
 import type { SiteFiles } from '../build/site-files.ts';
 
 const STYLE = `<style>

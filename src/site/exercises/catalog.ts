@@ -2,9 +2,9 @@
 
 import { globSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { labName } from '../../course/exercise/lab-name.ts';
-import type { ExerciseFile } from '../../course/exercise/schema.ts';
-import { BUILD_A_CLUSTER_ID } from '../../course/progress/progress.ts';
+import { labName } from '#course/exercise/lab-name.ts';
+import type { ExerciseFile } from '#course/exercise/schema.ts';
+import { BUILD_A_CLUSTER_ID } from '#course/progress/progress.ts';
 import { type ExerciseSource, LABS_FOLDER, MAIN_FILE, readExercise } from './files.ts';
 import { type Revision, readReleased, revisionsOf } from './revisions.ts';
 

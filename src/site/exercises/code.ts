@@ -1,4 +1,4 @@
-import type { ExerciseCode } from '../../course/exercise/exercise.ts';
+import type { ExerciseCode } from '#course/exercise/exercise.ts';
 
 /**
  * Imports the `checks.ts` of a built-in exercise. The bundler needs a separate `import()` pattern for each folder

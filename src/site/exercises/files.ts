@@ -1,20 +1,20 @@
 /** Reads an exercise from disk: a single file, or a folder with `exercise.yaml` and one file for each language. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { buildResult } from '../../course/base/build-results.ts';
-import { isObject } from '../../course/base/json.ts';
-import { type CompiledExercise, compileExercise } from '../../course/exercise/compile.ts';
-import type { ExerciseCode } from '../../course/exercise/exercise.ts';
-import { lintExercise } from '../../course/exercise/lint.ts';
-import type { Problem } from '../../course/exercise/problem.ts';
-import { BYTES_MAX, readYaml, YamlError, type YamlFile } from '../../course/exercise/read.ts';
-import type { ExerciseFile } from '../../course/exercise/schema.ts';
-import { validateExercise } from '../../course/exercise/validate.ts';
-import { WARNING_MESSAGES } from '../../course/exercise/yaml-warnings.ts';
-import { decodeText, NOT_TEXT } from '../../course/files/decode-text.ts';
-import { type GuideTemplate, validateGuide } from '../../course/how-to/template.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { checkSentences } from '../../widgets/ui/text/check-sentences.ts';
+import { buildResult } from '#course/base/build-results.ts';
+import { isObject } from '#course/base/json.ts';
+import { type CompiledExercise, compileExercise } from '#course/exercise/compile.ts';
+import type { ExerciseCode } from '#course/exercise/exercise.ts';
+import { lintExercise } from '#course/exercise/lint.ts';
+import type { Problem } from '#course/exercise/problem.ts';
+import { BYTES_MAX, readYaml, YamlError, type YamlFile } from '#course/exercise/read.ts';
+import type { ExerciseFile } from '#course/exercise/schema.ts';
+import { validateExercise } from '#course/exercise/validate.ts';
+import { WARNING_MESSAGES } from '#course/exercise/yaml-warnings.ts';
+import { decodeText, NOT_TEXT } from '#course/files/decode-text.ts';
+import { type GuideTemplate, validateGuide } from '#course/how-to/template.ts';
+import type { Lang } from '#i18n/language.ts';
+import { checkSentences } from '#widgets/ui/text/check-sentences.ts';
 import { loadCode } from './code.ts';
 
 export const LABS_FOLDER = 'labs';

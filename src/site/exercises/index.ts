@@ -1,12 +1,12 @@
 /** The built-in exercises, for the build, the tools and the tests. Pages load them through `workbench/exercises.ts`. */
 
-import { bindExercise } from '../../course/exercise/bind.ts';
-import type { Exercise, Values } from '../../course/exercise/exercise.ts';
-import { referencedId, referencedRevision, referencedSetup } from '../../course/exercise/play.ts';
-import { pickRevision } from '../../course/exercise/revision.ts';
-import { suggestion } from '../../course/exercise/suggestion.ts';
-import type { SetupLoader } from '../../course/start/setup.ts';
-import { FALLBACK_LANGUAGE, type Lang } from '../../i18n/language.ts';
+import { bindExercise } from '#course/exercise/bind.ts';
+import type { Exercise, Values } from '#course/exercise/exercise.ts';
+import { referencedId, referencedRevision, referencedSetup } from '#course/exercise/play.ts';
+import { pickRevision } from '#course/exercise/revision.ts';
+import { suggestion } from '#course/exercise/suggestion.ts';
+import type { SetupLoader } from '#course/start/setup.ts';
+import { FALLBACK_LANGUAGE, type Lang } from '#i18n/language.ts';
 import { builtInCatalog } from './catalog.ts';
 import { codeOf, compileSource } from './files.ts';
 
@@ -55,4 +55,4 @@ export const loadSetup: SetupLoader = async (reference) =>
     reference,
   );
 
-export { labName } from '../../course/exercise/lab-name.ts';
+export { labName } from '#course/exercise/lab-name.ts';

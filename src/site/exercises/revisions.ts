@@ -1,10 +1,10 @@
 /** The released revisions of the built-in exercises. Assignments and attempts are played and graded by these. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fingerprintOf } from '../../course/base/fingerprint.ts';
-import { isObject } from '../../course/base/json.ts';
-import type { ExerciseFile } from '../../course/exercise/schema.ts';
-import { migrateRelease } from '../../simulator/scenarios/release-name.ts';
+import { fingerprintOf } from '#course/base/fingerprint.ts';
+import { isObject } from '#course/base/json.ts';
+import type { ExerciseFile } from '#course/exercise/schema.ts';
+import { migrateRelease } from '#simulator/scenarios/release-name.ts';
 import { type ExerciseSource, LABS_FOLDER } from './files.ts';
 
 export const RELEASED_FOLDER = join(LABS_FOLDER, 'released');

@@ -1,8 +1,8 @@
 /** The tickets of the incident drills, found in `labs/drills/`, in the order of their positions. */
-import type { Ticket } from '../../course/drill/incident.ts';
-import { drillIdsOf, type TicketSummary } from '../../course/drill/tickets.ts';
-import { CAUSES_MAX, TICKETS_MAX } from '../../course/exercise/ticket-limits.ts';
-import type { Lang } from '../../i18n/language.ts';
+import type { Ticket } from '#course/drill/incident.ts';
+import { drillIdsOf, type TicketSummary } from '#course/drill/tickets.ts';
+import { CAUSES_MAX, TICKETS_MAX } from '#course/exercise/ticket-limits.ts';
+import type { Lang } from '#i18n/language.ts';
 import { builtInCatalog, type CatalogEntry } from './catalog.ts';
 import { codeOf, compileSource, LABS_FOLDER } from './files.ts';
 

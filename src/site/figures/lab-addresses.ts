@@ -1,6 +1,6 @@
 /** Addresses of the course's lab as the wiring plan shows them, read from the scenario that the terminals start with. */
-import { presets } from '../../simulator/scenarios/presets.ts';
-import type { Addresses } from '../../widgets/figures/dual-node/wiring-parts.tsx';
+import { presets } from '#simulator/scenarios/presets.ts';
+import type { Addresses } from '#widgets/figures/dual-node/wiring-parts.tsx';
 
 const { hosts } = presets['pair-qdevice'];
 const NETWORKS = ['lan', 'corosync0', 'corosync1'];

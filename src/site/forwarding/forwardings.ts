@@ -1,5 +1,5 @@
 /** Lists the redirects from pages of earlier releases to the pages that have absorbed them. */
-import type { Lang } from '../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { mergedLessons } from '../course/merged-lessons.ts';
 import { navigationTexts } from '../navigation/texts.ts';
 

@@ -1,5 +1,5 @@
 /** Passes on a link to a section or widget that `content/old-anchors.yaml` places on another page. */
-import { formatFragment, parseFragment, trimPunctuation } from '../../widgets/ui/frame/fragment.ts';
+import { formatFragment, parseFragment, trimPunctuation } from '#widgets/ui/frame/fragment.ts';
 
 function forward(): void {
   const { anchor, parts } = parseFragment(trimPunctuation(location.hash));

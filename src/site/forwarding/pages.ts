@@ -2,7 +2,7 @@
  * The pages at the addresses of merged pages. They are plain files, so they lead on from any server, from the
  * offline copy and in an LMS.
  */
-import { LANGUAGES, type Lang, languageFolder } from '../../i18n/language.ts';
+import { LANGUAGES, type Lang, languageFolder } from '#i18n/language.ts';
 import { bundleScript } from '../build/bundle-script.ts';
 import { escapeMarkup } from '../build/portable.ts';
 import type { SiteFiles } from '../build/site-files.ts';

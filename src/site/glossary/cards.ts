@@ -1,7 +1,7 @@
 /** The glossary's terms as flash cards, in the order in which the course explains them. */
 
-import type { Lang } from '../../i18n/language.ts';
-import type { CardFace } from '../../widgets/study/cards/faces.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { CardFace } from '#widgets/study/cards/faces.ts';
 import { COURSE, lessonSlug } from '../course/course-map.ts';
 import { pagePath, siteTexts } from '../lang.ts';
 import type { GlossaryEntry } from './entry.ts';

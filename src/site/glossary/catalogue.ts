@@ -1,5 +1,5 @@
 /** Loads the glossary for the site's pages. */
-import type { Lang } from '../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { type GlossaryEntry, parseGlossary } from './entry.ts';
 
 const FILES = import.meta.glob<string>('../../../content/glossary.yaml', {

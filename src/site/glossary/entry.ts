@@ -2,7 +2,7 @@
 
 import { parseFrontmatter } from 'astro/markdown';
 import { z } from 'astro/zod';
-import { type Lang, languageFolder } from '../../i18n/language.ts';
+import { type Lang, languageFolder } from '#i18n/language.ts';
 import { findLesson, readCourse } from '../course/course-map.ts';
 import { currentLessonPage } from '../course/merged-lessons.ts';
 

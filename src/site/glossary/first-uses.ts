@@ -1,5 +1,5 @@
 /** Finds the first use of each glossary term in a lesson. It works on plain text, independently of the syntax tree. */
-import type { Lang } from '../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import type { GlossaryEntry } from './entry.ts';
 
 /** The maximum number of glossary links per section. More would distract from reading. */

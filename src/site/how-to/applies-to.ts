@@ -1,10 +1,10 @@
 /** Sorts a guide's recorded runs into those that reached the goal and those that a probe stopped. */
-import de from '../../../content/i18n/applies-to.de.json' with { type: 'json' };
-import en from '../../../content/i18n/applies-to.en.json' with { type: 'json' };
-import type { Outcome } from '../../course/how-to/run-variant.ts';
-import type { GuideFile } from '../../course/how-to/schema.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { textsFor } from '../../i18n/texts.ts';
+import de from '#content/i18n/applies-to.de.json' with { type: 'json' };
+import en from '#content/i18n/applies-to.en.json' with { type: 'json' };
+import type { Outcome } from '#course/how-to/run-variant.ts';
+import type { GuideFile } from '#course/how-to/schema.ts';
+import type { Lang } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 
 type TextKey = keyof typeof de;
 

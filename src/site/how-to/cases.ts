@@ -1,7 +1,7 @@
 /** Lists the cases of a guide: each way to answer its probes, and the steps that each verdict leads to. */
-import { type Outline, passingAnswers, probesOf, stepsOf, stopsOf } from '../../course/how-to/outline.ts';
-import type { Answers } from '../../course/how-to/questions.ts';
-import { guideState } from '../../course/how-to/state.ts';
+import { type Outline, passingAnswers, probesOf, stepsOf, stopsOf } from '#course/how-to/outline.ts';
+import type { Answers } from '#course/how-to/questions.ts';
+import { guideState } from '#course/how-to/state.ts';
 
 /** Every way to pass the probes that the page shows, in their order. */
 export function answerSets(outline: Outline, answers: Answers = {}): readonly Answers[] {

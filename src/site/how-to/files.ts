@@ -1,21 +1,16 @@
 /** Reads a guide's page, exercise and recorded outcomes, and the matrix of clusters. */
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { ExerciseCode } from '../../course/exercise/exercise.ts';
-import { readYaml } from '../../course/exercise/read.ts';
-import { placeholdersIn } from '../../course/how-to/fill-command.ts';
-import { actionsOf, type Guide, guideOfLab } from '../../course/how-to/guide.ts';
-import { isGuestWord } from '../../course/how-to/names.ts';
-import { withVerify } from '../../course/how-to/outline.ts';
-import type { Outcome, RunContext } from '../../course/how-to/run-variant.ts';
-import {
-  matrixSchema,
-  pageSchema,
-  questionsSchema,
-  type WordedQuestion,
-} from '../../course/how-to/schema.ts';
-import { type Lang, languageFolder } from '../../i18n/language.ts';
-import { checkSentences } from '../../widgets/ui/text/check-sentences.ts';
+import type { ExerciseCode } from '#course/exercise/exercise.ts';
+import { readYaml } from '#course/exercise/read.ts';
+import { placeholdersIn } from '#course/how-to/fill-command.ts';
+import { actionsOf, type Guide, guideOfLab } from '#course/how-to/guide.ts';
+import { isGuestWord } from '#course/how-to/names.ts';
+import { withVerify } from '#course/how-to/outline.ts';
+import type { Outcome, RunContext } from '#course/how-to/run-variant.ts';
+import { matrixSchema, pageSchema, questionsSchema, type WordedQuestion } from '#course/how-to/schema.ts';
+import { type Lang, languageFolder } from '#i18n/language.ts';
+import { checkSentences } from '#widgets/ui/text/check-sentences.ts';
 import { contentFile } from '../build/content-file.ts';
 import { loadCode } from '../exercises/code.ts';
 import { LABS_FOLDER, readExercise } from '../exercises/files.ts';

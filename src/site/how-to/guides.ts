@@ -1,6 +1,6 @@
 /** Lists the how-to guides in the docs collection. */
 import { getCollection, getEntry } from 'astro:content';
-import { type Lang, languageFolder, splitLanguage } from '../../i18n/language.ts';
+import { type Lang, languageFolder, splitLanguage } from '#i18n/language.ts';
 import { MESSAGES_SLUG } from './messages.ts';
 import { GUIDE_GROUPS, type GuideFrontMatter } from './schema.ts';
 

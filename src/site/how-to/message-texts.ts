@@ -1,6 +1,6 @@
-import de from '../../../content/i18n/error-messages.de.json' with { type: 'json' };
-import en from '../../../content/i18n/error-messages.en.json' with { type: 'json' };
-import type { Lang } from '../../i18n/language.ts';
-import { textsFor } from '../../i18n/texts.ts';
+import de from '#content/i18n/error-messages.de.json' with { type: 'json' };
+import en from '#content/i18n/error-messages.en.json' with { type: 'json' };
+import type { Lang } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 
 export const messageTexts = (lang: Lang) => textsFor(lang, { de, en });

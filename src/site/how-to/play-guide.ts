@@ -1,13 +1,13 @@
 /** Plays a guide's example, so that the page shows what its commands really print. */
-import { asyncBuildResult } from '../../course/base/build-results.ts';
-import { patternOf } from '../../course/exercise/bind.ts';
-import { problemOf } from '../../course/exercise/problem.ts';
-import { actionsOf, type Guide } from '../../course/how-to/guide.ts';
-import { type Observer, Reader } from '../../course/how-to/reader.ts';
-import { beginJourney, EXAMPLE } from '../../course/how-to/run-variant.ts';
-import type { Variant } from '../../course/how-to/schema.ts';
-import { fillText, valuesOf } from '../../course/how-to/template.ts';
-import type { Lang } from '../../i18n/language.ts';
+import { asyncBuildResult } from '#course/base/build-results.ts';
+import { patternOf } from '#course/exercise/bind.ts';
+import { problemOf } from '#course/exercise/problem.ts';
+import { actionsOf, type Guide } from '#course/how-to/guide.ts';
+import { type Observer, Reader } from '#course/how-to/reader.ts';
+import { beginJourney, EXAMPLE } from '#course/how-to/run-variant.ts';
+import type { Variant } from '#course/how-to/schema.ts';
+import { fillText, valuesOf } from '#course/how-to/template.ts';
+import type { Lang } from '#i18n/language.ts';
 import { type ClickLine, clickLines } from '../sessions/click-lines.ts';
 import { excerpt } from './excerpt.ts';
 import { loadGuide, loadGuideCode, runContext } from './files.ts';

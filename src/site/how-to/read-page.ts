@@ -1,6 +1,6 @@
 /** Reads from a guide's MDX what it tells the reader to do. */
 import { type MdastNode, mdxToMdast } from 'satteri';
-import { allInstructions, type Instruction, type Source } from '../../course/how-to/outline.ts';
+import { allInstructions, type Instruction, type Source } from '#course/how-to/outline.ts';
 import {
   attribute,
   childrenOf,

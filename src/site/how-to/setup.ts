@@ -1,8 +1,8 @@
 /** Prepares what the script of a guide's page needs to know. */
 import * as z from 'zod/mini';
-import { readYaml } from '../../course/exercise/read.ts';
-import { type Instruction, type Outline, probesOf, stepsOf } from '../../course/how-to/outline.ts';
-import type { Lang } from '../../i18n/language.ts';
+import { readYaml } from '#course/exercise/read.ts';
+import { type Instruction, type Outline, probesOf, stepsOf } from '#course/how-to/outline.ts';
+import type { Lang } from '#i18n/language.ts';
 import { contentFile } from '../build/content-file.ts';
 import { type FormSetup, fieldsOfGuide, formSetup } from './entries/fields.ts';
 import type { LoadedGuide } from './files.ts';

@@ -1,5 +1,5 @@
 /** Builds links to the Proxmox VE admin guide and forum, for `<HandOn>` in a guide and for the search results. */
-import { fillPlaceholders } from '../../i18n/placeholders.ts';
+import { fillPlaceholders } from '#i18n/placeholders.ts';
 
 const ADMIN_GUIDE = 'https://pve.proxmox.com/pve-docs/';
 const FORUM_SEARCH = 'https://forum.proxmox.com/search/';

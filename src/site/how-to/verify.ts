@@ -1,6 +1,6 @@
 /** The verification that guides share. Its text is inserted into each page, so that it is shown and played like the rest. */
 import { readFileSync } from 'node:fs';
-import type { Lang } from '../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 
 const ELEMENT = /^<Verify\s*\/>/m;
 

@@ -1,6 +1,6 @@
 /** Computes the props of a declared widget's island, for the wrapper that `build/wrappers.ts` generates. */
 import type { AstroGlobal } from 'astro';
-import { type Lang, toLang } from '../../i18n/language.ts';
+import { type Lang, toLang } from '#i18n/language.ts';
 
 interface Declared {
   readonly tag: string;

@@ -1,11 +1,11 @@
 /** Maps labs to their lessons and builds the links between them. */
 
-import type { Exercise } from '../../course/exercise/exercise.ts';
-import { labMinutes } from '../../course/exercise/minutes.ts';
-import { FALLBACK_LANGUAGE, type Lang } from '../../i18n/language.ts';
-import type { LessonLink, StepLessons } from '../../widgets/activities/lab/task-pane-props.ts';
-import { labTexts } from '../../widgets/activities/lab/texts.ts';
-import { pagePath } from '../../widgets/ui/frame/page-path.ts';
+import type { Exercise } from '#course/exercise/exercise.ts';
+import { labMinutes } from '#course/exercise/minutes.ts';
+import { FALLBACK_LANGUAGE, type Lang } from '#i18n/language.ts';
+import type { LessonLink, StepLessons } from '#widgets/activities/lab/task-pane-props.ts';
+import { labTexts } from '#widgets/activities/lab/texts.ts';
+import { pagePath } from '#widgets/ui/frame/page-path.ts';
 import { type CourseLesson, LESSON_PAGES, lessonSlug } from '../course/course-map.ts';
 import { currentLessonId } from '../course/merged-lessons.ts';
 import { BUILD_A_CLUSTER_ID, DUAL_NODE_ID, guideOf, isLessonLab, labSlug } from '../exercises/catalog.ts';

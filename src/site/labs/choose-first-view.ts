@@ -3,7 +3,7 @@
  * a learner who cannot have saved work; when in doubt, the loading view is. The island's `prepare` reads the choice.
  * It is an inline script after the views.
  */
-import { INPUT_MODE_KEY, PROGRESS_KEY_PREFIX, RELEASE_KEY } from '../../widgets/ui/browser/storage-keys.ts';
+import { INPUT_MODE_KEY, PROGRESS_KEY_PREFIX, RELEASE_KEY } from '#widgets/ui/browser/storage-keys.ts';
 import { choosePreloads } from '../islands/preload-groups.ts';
 
 export default function chooseFirstView(): void {

@@ -1,10 +1,10 @@
 /** Renders what a lab shows before any script has run: its first step in each input mode, or that it is loading. */
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import Lab, { type LabProps } from '../../widgets/activities/lab/Lab.tsx';
-import { LabSession } from '../../widgets/activities/lab/session.ts';
-import { type InputMode, inputMode } from '../../widgets/workbench/input-mode.ts';
-import { clusterView } from '../../widgets/workbench/picture/model/index.ts';
+import Lab, { type LabProps } from '#widgets/activities/lab/Lab.tsx';
+import { LabSession } from '#widgets/activities/lab/session.ts';
+import { type InputMode, inputMode } from '#widgets/workbench/input-mode.ts';
+import { clusterView } from '#widgets/workbench/picture/model/index.ts';
 
 /** The input mode is global and pages are built concurrently, so it is set only during the synchronous render. */
 function renderIn(mode: InputMode, props: LabProps): string {

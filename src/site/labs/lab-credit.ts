@@ -1,6 +1,6 @@
 /** Finishing a lab counts its lesson as done, so that the way on from the lab leads to the next lesson. */
-import { withLessonRead } from '../../course/progress/added-lessons.ts';
-import { progressStore } from '../../widgets/ui/progress/store.ts';
+import { withLessonRead } from '#course/progress/added-lessons.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 
 export interface LessonOfLab {
   readonly lab: string;

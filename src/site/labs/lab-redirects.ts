@@ -1,8 +1,8 @@
 /** Labs used to run inside their lessons. Redirects their old anchors, links and saved work to the lab's own page. */
 
-import { moveLessonWork, resumeUrl } from '../../widgets/activities/lab/saved-work.ts';
-import { formatFragment, parseFragment } from '../../widgets/ui/frame/fragment.ts';
-import { progressStore } from '../../widgets/ui/progress/store.ts';
+import { moveLessonWork, resumeUrl } from '#widgets/activities/lab/saved-work.ts';
+import { formatFragment, parseFragment } from '#widgets/ui/frame/fragment.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 
 function redirectToLab(link: HTMLAnchorElement): void {
   const { lab: name = '', exercise = '', continueLabel = '' } = link.dataset;

@@ -1,13 +1,13 @@
 /** Computes the click paths through the web interface for an exercise's solution, at build time. */
 
-import { asyncBuildResult } from '../../course/base/build-results.ts';
-import type { Exercise } from '../../course/exercise/exercise.ts';
-import { playStep } from '../../course/exercise/play.ts';
-import { stepPath } from '../../course/exercise/step-path.ts';
-import { loadSimulation } from '../../course/start/simulation.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { describePath } from '../../widgets/workbench/click-path/describe.ts';
-import type { PathStep } from '../../widgets/workbench/click-path/step.ts';
+import { asyncBuildResult } from '#course/base/build-results.ts';
+import type { Exercise } from '#course/exercise/exercise.ts';
+import { playStep } from '#course/exercise/play.ts';
+import { stepPath } from '#course/exercise/step-path.ts';
+import { loadSimulation } from '#course/start/simulation.ts';
+import type { Lang } from '#i18n/language.ts';
+import { describePath } from '#widgets/workbench/click-path/describe.ts';
+import type { PathStep } from '#widgets/workbench/click-path/step.ts';
 import { loadSetup } from '../exercises/index.ts';
 
 type StepPaths = Record<string, PathStep[]>;

@@ -1,12 +1,12 @@
 /** Draws the landing page's preview of the cluster planner: each architecture's servers, with an example's downtime. */
-import { planCluster } from '../../course/models/cluster-planner/plan.ts';
-import { EXAMPLES } from '../../widgets/explorables/availability/cluster-planner/settings.ts';
-import { timeText } from '../../widgets/explorables/availability/cluster-planner/texts.ts';
-import { Badge } from '../../widgets/ui/drawings/cast/Label.tsx';
-import { FONT_SIZE } from '../../widgets/ui/drawings/cast/Picture.tsx';
-import { Server } from '../../widgets/ui/drawings/cast/Server.tsx';
-import { Shop } from '../../widgets/ui/drawings/cast/Shop.tsx';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
+import { planCluster } from '#course/models/cluster-planner/plan.ts';
+import { EXAMPLES } from '#widgets/explorables/availability/cluster-planner/settings.ts';
+import { timeText } from '#widgets/explorables/availability/cluster-planner/texts.ts';
+import { Badge } from '#widgets/ui/drawings/cast/Label.tsx';
+import { FONT_SIZE } from '#widgets/ui/drawings/cast/Picture.tsx';
+import { Server } from '#widgets/ui/drawings/cast/Server.tsx';
+import { Shop } from '#widgets/ui/drawings/cast/Shop.tsx';
+import { useLang } from '#widgets/ui/frame/lang.ts';
 
 export function PlannerPicture() {
   const lang = useLang();

@@ -1,16 +1,16 @@
 /** The examples that the two ZFS tools open with, and their results. */
 
-import { capacityOf, effectiveBytes } from '../../course/models/capacity-calculator/capacity.ts';
-import { presetDesigns } from '../../course/models/capacity-calculator/presets.ts';
-import { gainOf } from '../../course/models/expand-pool/change.ts';
-import { type Game, replayGame } from '../../course/models/expand-pool/game.ts';
-import { expansionOptionOf } from '../../course/models/expand-pool/options.ts';
-import { EXAMPLE } from '../../course/models/expand-pool/own-pool.ts';
-import type { Layout } from '../../simulator/zfs/vdev/layout.ts';
-import { Block } from '../../widgets/ui/drawings/cast/Block.tsx';
-import { Disk } from '../../widgets/ui/drawings/cast/Disk.tsx';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
-import { decimalText } from '../../widgets/ui/text/byte-text.ts';
+import { capacityOf, effectiveBytes } from '#course/models/capacity-calculator/capacity.ts';
+import { presetDesigns } from '#course/models/capacity-calculator/presets.ts';
+import { gainOf } from '#course/models/expand-pool/change.ts';
+import { type Game, replayGame } from '#course/models/expand-pool/game.ts';
+import { expansionOptionOf } from '#course/models/expand-pool/options.ts';
+import { EXAMPLE } from '#course/models/expand-pool/own-pool.ts';
+import type { Layout } from '#simulator/zfs/vdev/layout.ts';
+import { Block } from '#widgets/ui/drawings/cast/Block.tsx';
+import { Disk } from '#widgets/ui/drawings/cast/Disk.tsx';
+import { useLang } from '#widgets/ui/frame/lang.ts';
+import { decimalText } from '#widgets/ui/text/byte-text.ts';
 import { landingTexts } from './texts.ts';
 
 type Raidz = { readonly layout: Layout; readonly disks: readonly unknown[] };

@@ -1,7 +1,7 @@
 /** Three rows of a failure report, as "My cluster" gives it for two nodes without a QDevice. */
-import { Badge, Label } from '../../widgets/ui/drawings/cast/Label.tsx';
-import { FONT_SIZE } from '../../widgets/ui/drawings/cast/Picture.tsx';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
+import { Badge, Label } from '#widgets/ui/drawings/cast/Label.tsx';
+import { FONT_SIZE } from '#widgets/ui/drawings/cast/Picture.tsx';
+import { useLang } from '#widgets/ui/frame/lang.ts';
 import { landingTexts } from './texts.ts';
 
 const ROWS = [

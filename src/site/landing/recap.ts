@@ -1,10 +1,10 @@
 /** The landing page's texts for a returning learner: where they stopped, and today's practice. */
-import de from '../../../content/i18n/recap.de.json' with { type: 'json' };
-import en from '../../../content/i18n/recap.en.json' with { type: 'json' };
-import { BUILD_A_CLUSTER_ID } from '../../course/progress/progress.ts';
-import { readEntry, type SavedProgress, writtenAt } from '../../course/progress/saved-progress.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { textsFor } from '../../i18n/texts.ts';
+import de from '#content/i18n/recap.de.json' with { type: 'json' };
+import en from '#content/i18n/recap.en.json' with { type: 'json' };
+import { BUILD_A_CLUSTER_ID } from '#course/progress/progress.ts';
+import { readEntry, type SavedProgress, writtenAt } from '#course/progress/saved-progress.ts';
+import type { Lang } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 
 export interface LessonSummary {
   readonly id: string;

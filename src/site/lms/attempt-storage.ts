@@ -1,7 +1,7 @@
 /** Stores the notes on a learner's attempts, and finds the records of those attempts. */
-import { formatProgress, parseProgress } from '../../course/progress/format.ts';
-import { withImported } from '../../course/progress/import.ts';
-import { EMPTY_PROGRESS, mergeProgress, type SavedProgress } from '../../course/progress/saved-progress.ts';
+import { formatProgress, parseProgress } from '#course/progress/format.ts';
+import { withImported } from '#course/progress/import.ts';
+import { EMPTY_PROGRESS, mergeProgress, type SavedProgress } from '#course/progress/saved-progress.ts';
 import {
   type Attempt,
   type AttemptState,

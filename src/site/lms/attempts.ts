@@ -3,7 +3,7 @@
  * the LMS is simply empty. So each attempt gets an id, which the LMS stores, and the browser notes where it was
  * launched and which learner record belongs to it.
  */
-import { isObject, parseJson } from '../../course/base/json.ts';
+import { isObject, parseJson } from '#course/base/json.ts';
 import {
   clearProgress,
   EMPTY_PROGRESS,
@@ -11,8 +11,8 @@ import {
   recordOf,
   type SavedProgress,
   sectionsWithNewWork,
-} from '../../course/progress/saved-progress.ts';
-import { isCount } from '../../course/progress/sections.ts';
+} from '#course/progress/saved-progress.ts';
+import { isCount } from '#course/progress/sections.ts';
 import { moodleActivity, type Placement } from './placement.ts';
 import { type Course, earnsCredit } from './result.ts';
 

@@ -3,9 +3,9 @@
  * update. Pages need synchronous access, so `localStorage` stays the working copy. Each write also goes to a database,
  * from which the next launch restores what is missing.
  */
-import { parseJson } from '../../course/base/json.ts';
-import { formatProgress, parseProgress } from '../../course/progress/format.ts';
-import { withRestored } from '../../course/progress/import.ts';
+import { parseJson } from '#course/base/json.ts';
+import { formatProgress, parseProgress } from '#course/progress/format.ts';
+import { withRestored } from '#course/progress/import.ts';
 import type { Database, Items } from './database.ts';
 import { keysOf, type ListableStorage } from './learner-storage.ts';
 

@@ -1,17 +1,17 @@
 /** The page that the LMS launches. It holds the SCORM session while the learner moves through the course in its frame. */
-import { parseProgress } from '../../course/progress/format.ts';
+import { parseProgress } from '#course/progress/format.ts';
 import {
   EMPTY_PROGRESS,
   readSection,
   type SavedProgress,
   sectionsWithNewWork,
-} from '../../course/progress/saved-progress.ts';
-import { isInSummary, summarize, withSummary } from '../../course/progress/summary.ts';
-import { PROGRESS_KEY_PREFIX } from '../../widgets/ui/browser/storage-keys.ts';
-import { SAVE_EVENT } from '../../widgets/ui/frame/unsaved.ts';
-import { localBackend } from '../../widgets/ui/progress/backend.ts';
-import { downloadProgress } from '../../widgets/ui/progress/export.ts';
-import { ProgressStore } from '../../widgets/ui/progress/store.ts';
+} from '#course/progress/saved-progress.ts';
+import { isInSummary, summarize, withSummary } from '#course/progress/summary.ts';
+import { PROGRESS_KEY_PREFIX } from '#widgets/ui/browser/storage-keys.ts';
+import { SAVE_EVENT } from '#widgets/ui/frame/unsaved.ts';
+import { localBackend } from '#widgets/ui/progress/backend.ts';
+import { downloadProgress } from '#widgets/ui/progress/export.ts';
+import { ProgressStore } from '#widgets/ui/progress/store.ts';
 import { openAttempt } from './attempt-storage.ts';
 import { openDatabase } from './database.ts';
 import { DurableStorage } from './durable-storage.ts';

@@ -1,5 +1,5 @@
 /** Per-learner storage for shared browsers. In an LMS, it replaces the pages' `localStorage` and `sessionStorage`. */
-import { PROBE_KEY } from '../../widgets/ui/progress/storage-space.ts';
+import { PROBE_KEY } from '#widgets/ui/progress/storage-space.ts';
 
 export type SimpleStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
 export type ListableStorage = SimpleStorage & Pick<Storage, 'length' | 'key'>;

@@ -1,9 +1,9 @@
 /** Migrates data that earlier SCORM packages stored under their path, which changes with each upload. */
 
-import { formatProgress, parseProgress } from '../../course/progress/format.ts';
-import { withImported } from '../../course/progress/import.ts';
-import { summarize } from '../../course/progress/summary.ts';
-import { PROGRESS_KEY_PREFIX } from '../../widgets/ui/browser/storage-keys.ts';
+import { formatProgress, parseProgress } from '#course/progress/format.ts';
+import { withImported } from '#course/progress/import.ts';
+import { summarize } from '#course/progress/summary.ts';
+import { PROGRESS_KEY_PREFIX } from '#widgets/ui/browser/storage-keys.ts';
 import { type KeyScope, keysOf, type ListableStorage, scopedKey } from './learner-storage.ts';
 import { moodleActivity } from './placement.ts';
 

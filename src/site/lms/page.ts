@@ -1,6 +1,6 @@
 /** The first script on every page of a SCORM package. It installs the learner's storage and adapts links to the LMS. */
 
-import { toLang } from '../../i18n/language.ts';
+import { toLang } from '#i18n/language.ts';
 import { BASE_PLACEHOLDER } from '../build/placeholder.ts';
 import { hostingTexts } from '../hosting-texts.ts';
 import { browserStorage, installStorage, type LearnerStorage, scopedStorage } from './learner-storage.ts';

@@ -3,7 +3,7 @@
  * without the launch page that knows the learner, so the page that opens it says whose it is. A deck from a bookmark
  * or the history gets nobody's data, because anyone may be using the browser by then.
  */
-import { isObject, parseJson } from '../../course/base/json.ts';
+import { isObject, parseJson } from '#course/base/json.ts';
 import { PRESENTER_KEYS, type SimpleStorage } from './learner-storage.ts';
 
 /** In `localStorage`, this key holds the `Presenter`. In a deck's tab, it holds the key prefix of the deck's owner. */

@@ -1,19 +1,9 @@
 /** The status and the score that a learner record earns in an LMS. */
-import type { ModuleLesson } from '../../course/progress/added-lessons.ts';
-import {
-  completionOf,
-  isQuizPassed,
-  type ModuleOutline,
-  PASS_PERCENT,
-} from '../../course/progress/progress.ts';
-import {
-  readEntry,
-  readSection,
-  type SavedProgress,
-  writtenAt,
-} from '../../course/progress/saved-progress.ts';
-import { SHORT_COURSE_QUIZ } from '../../course/progress/short-course.ts';
-import { bestExam, hasReadAll } from '../../course/progress/standing.ts';
+import type { ModuleLesson } from '#course/progress/added-lessons.ts';
+import { completionOf, isQuizPassed, type ModuleOutline, PASS_PERCENT } from '#course/progress/progress.ts';
+import { readEntry, readSection, type SavedProgress, writtenAt } from '#course/progress/saved-progress.ts';
+import { SHORT_COURSE_QUIZ } from '#course/progress/short-course.ts';
+import { bestExam, hasReadAll } from '#course/progress/standing.ts';
 import { isInterimScore } from './resend.ts';
 
 export const COMPLETION_RULES = ['exam', 'reading', 'short-course'] as const;

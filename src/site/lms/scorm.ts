@@ -5,9 +5,9 @@
  * saved only if the API confirms the commit on a visible page and the server can be reached right afterwards. Until
  * then it is unconfirmed, and is sent again.
  */
-import { isObject, parseJson } from '../../course/base/json.ts';
-import { EMPTY_PROGRESS, type SavedProgress } from '../../course/progress/saved-progress.ts';
-import { summarize } from '../../course/progress/summary.ts';
+import { isObject, parseJson } from '#course/base/json.ts';
+import { EMPTY_PROGRESS, type SavedProgress } from '#course/progress/saved-progress.ts';
+import { summarize } from '#course/progress/summary.ts';
 import type { AttemptState } from './attempts.ts';
 import { interimValue, respell } from './resend.ts';
 import { type CmiValues, type Course, improvedResultValues } from './result.ts';

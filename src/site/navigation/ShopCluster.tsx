@@ -1,13 +1,13 @@
 /** The shop's finished cluster, with a group for each piece that a lesson gives it. */
 import type { ComponentChildren } from 'preact';
-import { Cable, Heart, LanPath } from '../../widgets/ui/drawings/cast/Cable.tsx';
-import { Disk } from '../../widgets/ui/drawings/cast/Disk.tsx';
-import type { Route } from '../../widgets/ui/drawings/cast/geometry.ts';
-import { Badge } from '../../widgets/ui/drawings/cast/Label.tsx';
-import { Picture } from '../../widgets/ui/drawings/cast/Picture.tsx';
-import { QDevice } from '../../widgets/ui/drawings/cast/QDevice.tsx';
-import { Server } from '../../widgets/ui/drawings/cast/Server.tsx';
-import { Shop } from '../../widgets/ui/drawings/cast/Shop.tsx';
+import { Cable, Heart, LanPath } from '#widgets/ui/drawings/cast/Cable.tsx';
+import { Disk } from '#widgets/ui/drawings/cast/Disk.tsx';
+import type { Route } from '#widgets/ui/drawings/cast/geometry.ts';
+import { Badge } from '#widgets/ui/drawings/cast/Label.tsx';
+import { Picture } from '#widgets/ui/drawings/cast/Picture.tsx';
+import { QDevice } from '#widgets/ui/drawings/cast/QDevice.tsx';
+import { Server } from '#widgets/ui/drawings/cast/Server.tsx';
+import { Shop } from '#widgets/ui/drawings/cast/Shop.tsx';
 import type { ClusterPiece } from '../course/course-schema.ts';
 import { Arrow } from './part-pictures.tsx';
 

@@ -1,6 +1,6 @@
 /** The lessons and quizzes of the course, as the map and the sidebar list them. */
-import { SHORT_COURSE_QUIZ } from '../../course/progress/short-course.ts';
-import type { Lang } from '../../i18n/language.ts';
+import { SHORT_COURSE_QUIZ } from '#course/progress/short-course.ts';
+import type { Lang } from '#i18n/language.ts';
 import { LESSON_PAGES, SHORT_COURSE_LESSONS, SHORT_COURSE_QUIZ_SLUG } from '../course/course-map.ts';
 import { lessonMinutes, SHORT_COURSE_OUTLINE } from '../course/course-minutes.ts';
 import { hasPage } from '../course/pages.ts';

@@ -1,17 +1,17 @@
 /** The pictures of the course's parts, on the landing page and in the list of labs. Together they tell the shop's story. */
 import type { ComponentChildren } from 'preact';
-import type { Lang } from '../../i18n/language.ts';
-import { OUTAGE } from '../../widgets/figures/availability/outages.tsx';
-import { Block } from '../../widgets/ui/drawings/cast/Block.tsx';
-import { Cable, Heart } from '../../widgets/ui/drawings/cast/Cable.tsx';
-import { Customers } from '../../widgets/ui/drawings/cast/Customer.tsx';
-import { Disk } from '../../widgets/ui/drawings/cast/Disk.tsx';
-import type { Route } from '../../widgets/ui/drawings/cast/geometry.ts';
-import { Picture } from '../../widgets/ui/drawings/cast/Picture.tsx';
-import { QDevice } from '../../widgets/ui/drawings/cast/QDevice.tsx';
-import { Server } from '../../widgets/ui/drawings/cast/Server.tsx';
-import { EmptyLot, Shop } from '../../widgets/ui/drawings/cast/Shop.tsx';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
+import type { Lang } from '#i18n/language.ts';
+import { OUTAGE } from '#widgets/figures/availability/outages.tsx';
+import { Block } from '#widgets/ui/drawings/cast/Block.tsx';
+import { Cable, Heart } from '#widgets/ui/drawings/cast/Cable.tsx';
+import { Customers } from '#widgets/ui/drawings/cast/Customer.tsx';
+import { Disk } from '#widgets/ui/drawings/cast/Disk.tsx';
+import type { Route } from '#widgets/ui/drawings/cast/geometry.ts';
+import { Picture } from '#widgets/ui/drawings/cast/Picture.tsx';
+import { QDevice } from '#widgets/ui/drawings/cast/QDevice.tsx';
+import { Server } from '#widgets/ui/drawings/cast/Server.tsx';
+import { EmptyLot, Shop } from '#widgets/ui/drawings/cast/Shop.tsx';
+import { useLang } from '#widgets/ui/frame/lang.ts';
 import type { PartPictureName } from '../course/course-schema.ts';
 import { HA_TIMEOUTS } from '../figures/worked/failover-plan.ts';
 

@@ -1,5 +1,5 @@
 /** The site's five sections and their pages. Slugs are below the language root, without slashes at the ends. */
-import { splitLanguage } from '../../i18n/language.ts';
+import { splitLanguage } from '#i18n/language.ts';
 import { COURSE } from '../course/course-map.ts';
 import type { NavigationText } from './texts.ts';
 

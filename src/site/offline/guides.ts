@@ -2,9 +2,9 @@
  * Keeps an outdated offline copy from giving advice for a real cluster. This runs in the service worker, which the
  * browser updates by itself, so it also covers copies whose pages come from an earlier release.
  */
-import { type Lang, languageFolder, splitLanguage } from '../../i18n/language.ts';
-import type { OfflineCopies } from '../../widgets/study/offline/copies.ts';
-import { offlineTexts } from '../../widgets/study/offline/texts.ts';
+import { type Lang, languageFolder, splitLanguage } from '#i18n/language.ts';
+import type { OfflineCopies } from '#widgets/study/offline/copies.ts';
+import { offlineTexts } from '#widgets/study/offline/texts.ts';
 
 /** Matches the pages that people follow on a real cluster, such as `how-to/node-down/` and `tools/vdev-expansion/`. */
 const GUIDE = /^(how-to|tools|my-cluster|cheat-sheet)\//;

@@ -2,8 +2,8 @@
  * Serves the saved offline copies. It has no list of files and never updates a copy: the learner decides when. Until
  * then, the guides come from the server.
  */
-import { LANGUAGES, type Lang, languageFolder } from '../../i18n/language.ts';
-import { OfflineCopies } from '../../widgets/study/offline/copies.ts';
+import { LANGUAGES, type Lang, languageFolder } from '#i18n/language.ts';
+import { OfflineCopies } from '#widgets/study/offline/copies.ts';
 import { currentData, currentGuide, isGuide } from './guides.ts';
 
 interface WorkerEvent {

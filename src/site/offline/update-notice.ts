@@ -1,6 +1,6 @@
-import { outdatedLanguages } from '../../widgets/study/offline/copies.ts';
-import { siteCopies } from '../../widgets/study/offline/manage.ts';
-import { readSessionStorage, writeSessionStorage } from '../../widgets/ui/browser/web-storage.ts';
+import { outdatedLanguages } from '#widgets/study/offline/copies.ts';
+import { siteCopies } from '#widgets/study/offline/manage.ts';
+import { readSessionStorage, writeSessionStorage } from '#widgets/ui/browser/web-storage.ts';
 
 /** Holds the versions whose notice was dismissed in this tab. */
 const DISMISSED = 'quorate-update-dismissed';

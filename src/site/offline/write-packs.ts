@@ -4,8 +4,8 @@ import { createHash } from 'node:crypto';
 import { extname } from 'node:path';
 import { promisify } from 'node:util';
 import { gzip, gzipSync } from 'node:zlib';
-import { LANGUAGES, type Lang } from '../../i18n/language.ts';
-import { CATALOG_PATH, type PackHeader } from '../../widgets/study/offline/pack.ts';
+import { LANGUAGES, type Lang } from '#i18n/language.ts';
+import { CATALOG_PATH, type PackHeader } from '#widgets/study/offline/pack.ts';
 import { filesOfLanguage, type SiteFiles } from '../build/site-files.ts';
 import { withoutUnusedFonts } from './formula-fonts.ts';
 

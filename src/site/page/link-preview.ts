@@ -1,8 +1,8 @@
 /** The pictures that chats and social networks show with a link. `npm run diagrams` draws them into `public/`. */
-import de from '../../../content/i18n/link-preview.de.json' with { type: 'json' };
-import en from '../../../content/i18n/link-preview.en.json' with { type: 'json' };
-import type { Lang } from '../../i18n/language.ts';
-import { textsFor } from '../../i18n/texts.ts';
+import de from '#content/i18n/link-preview.de.json' with { type: 'json' };
+import en from '#content/i18n/link-preview.en.json' with { type: 'json' };
+import type { Lang } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 import { sectionOf } from '../navigation/sections.ts';
 
 export const PREVIEW_SIZE = { width: 1200, height: 630 } as const;

@@ -1,4 +1,4 @@
-import type { Lang } from '../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { siteTexts } from '../lang.ts';
 
 interface Titles {

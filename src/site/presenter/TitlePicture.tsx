@@ -1,11 +1,11 @@
 /** The dual node on the talk's first slide. */
-import { Cable, LanPath } from '../../widgets/ui/drawings/cast/Cable.tsx';
-import { Customers } from '../../widgets/ui/drawings/cast/Customer.tsx';
-import { Disk } from '../../widgets/ui/drawings/cast/Disk.tsx';
-import { Picture } from '../../widgets/ui/drawings/cast/Picture.tsx';
-import { QDevice } from '../../widgets/ui/drawings/cast/QDevice.tsx';
-import { Server } from '../../widgets/ui/drawings/cast/Server.tsx';
-import { Shop } from '../../widgets/ui/drawings/cast/Shop.tsx';
+import { Cable, LanPath } from '#widgets/ui/drawings/cast/Cable.tsx';
+import { Customers } from '#widgets/ui/drawings/cast/Customer.tsx';
+import { Disk } from '#widgets/ui/drawings/cast/Disk.tsx';
+import { Picture } from '#widgets/ui/drawings/cast/Picture.tsx';
+import { QDevice } from '#widgets/ui/drawings/cast/QDevice.tsx';
+import { Server } from '#widgets/ui/drawings/cast/Server.tsx';
+import { Shop } from '#widgets/ui/drawings/cast/Shop.tsx';
 
 const SERVER = { y: 40, width: 124, height: 154 } as const;
 const [LEFT, RIGHT] = [4, 192];

@@ -2,13 +2,13 @@
  * Prepares the webinar's audience questions in one language at build time. A picture question takes its right answer
  * from the question bank. The one without a picture, "the bet" on a power cut's downtime, takes it from the simulator.
  */
-import type { PictureQuestion } from '../../course/quiz/local-question.ts';
-import { caseKey } from '../../course/quiz/pictures/entry.ts';
-import { answerOf } from '../../course/quiz/pictures/family.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { downtimeAnswers } from '../../widgets/study/bet/downtime-ranges.ts';
-import { optionLetter } from '../../widgets/study/pictures/LetteredAnswers.tsx';
-import { loadDrawing } from '../../widgets/study/pictures/load-drawing.ts';
+import type { PictureQuestion } from '#course/quiz/local-question.ts';
+import { caseKey } from '#course/quiz/pictures/entry.ts';
+import { answerOf } from '#course/quiz/pictures/family.ts';
+import type { Lang } from '#i18n/language.ts';
+import { downtimeAnswers } from '#widgets/study/bet/downtime-ranges.ts';
+import { optionLetter } from '#widgets/study/pictures/LetteredAnswers.tsx';
+import { loadDrawing } from '#widgets/study/pictures/load-drawing.ts';
 import { builtPictureQuestion, pictureEntries } from '../quizzes/pictures.ts';
 import { demoPowerCut } from '../worlds/bet-rows.ts';
 import { audienceTexts, QUESTIONS_FILE, readQuestions, type WrittenQuestion } from './question-file.ts';

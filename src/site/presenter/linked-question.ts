@@ -1,7 +1,7 @@
 /** On the audience's page, shows the question of an own deck that the link names, in place of the webinar's. */
-import { toLang } from '../../i18n/language.ts';
-import { questionInFragment } from '../../presenter/audience/question-link.ts';
-import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
+import { toLang } from '#i18n/language.ts';
+import { questionInFragment } from '#presenter/audience/question-link.ts';
+import { importWithRetry } from '#widgets/ui/frame/import-with-retry.ts';
 
 export function showLinkedQuestion(): void {
   const place = document.querySelector<HTMLElement>('.linked-question');
@@ -14,9 +14,7 @@ export function showLinkedQuestion(): void {
     for (const other of document.querySelectorAll<HTMLElement>('.phone-question'))
       other.hidden = !place.hidden;
     if (linked) {
-      const { renderQuestion } = await importWithRetry(
-        () => import('../../presenter/custom/PhoneQuestion.tsx'),
-      );
+      const { renderQuestion } = await importWithRetry(() => import('#presenter/custom/PhoneQuestion.tsx'));
       renderQuestion(place, lang, linked);
     } else if (wasShown) document.getElementById(location.hash.slice(1))?.scrollIntoView();
   };

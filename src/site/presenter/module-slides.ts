@@ -1,7 +1,7 @@
 /** The title, goals and summary slides of a module's deck as MDX, made from the course file, its overview and its lessons. */
 import { existsSync, readFileSync } from 'node:fs';
 import { parseFrontmatter } from 'astro/markdown';
-import { type Lang, languageFolder, ROOT_LANGUAGE } from '../../i18n/language.ts';
+import { type Lang, languageFolder, ROOT_LANGUAGE } from '#i18n/language.ts';
 import { type CourseModule, lessonSlug } from '../course/course-map.ts';
 import { moduleSlideTexts } from './module-texts.ts';
 import { WORDS_PER_MINUTE } from './speaking-rate.ts';

@@ -1,5 +1,5 @@
 /** Reads a slide's metadata from its MDX source at build time. */
-import type { SlideInfo } from '../../presenter/slides.ts';
+import type { SlideInfo } from '#presenter/slides.ts';
 import { slideId } from './slide-id.ts';
 import { slideTimes } from './slide-times.ts';
 

@@ -1,10 +1,10 @@
 /** Parses the YAML file of the webinar's audience questions, and generates their slides as MDX. */
 import { parse } from 'yaml';
 import * as z from 'zod/mini';
-import de from '../../../content/i18n/audience.de.json' with { type: 'json' };
-import en from '../../../content/i18n/audience.en.json' with { type: 'json' };
-import type { Lang } from '../../i18n/language.ts';
-import { textsFor } from '../../i18n/texts.ts';
+import de from '#content/i18n/audience.de.json' with { type: 'json' };
+import en from '#content/i18n/audience.en.json' with { type: 'json' };
+import type { Lang } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 import { contentFile } from '../build/content-file.ts';
 
 export const QUESTIONS_FILE = 'content/audience-questions.yaml';

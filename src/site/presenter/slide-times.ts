@@ -3,7 +3,7 @@
  * and `live` is additional time for interaction. A number in `short` or `webinar` replaces `live` in that deck. The
  * short talk includes only slides that set `short`.
  */
-import type { SlideInfo } from '../../presenter/slides.ts';
+import type { SlideInfo } from '#presenter/slides.ts';
 
 interface Times {
   readonly seconds: number;

@@ -2,13 +2,13 @@
  * The answer cards of a lesson's question. They are rendered at build time with their reasons hidden, so that the
  * page's script only has to set their state.
  */
-import type { LocalQuestion } from '../../course/quiz/local-question.ts';
-import { shownOrder } from '../../course/quiz/shuffle.ts';
-import { AnswerCard } from '../../widgets/study/quiz/AnswerCard.tsx';
-import { quizTexts } from '../../widgets/study/quiz/texts.ts';
-import { useLang } from '../../widgets/ui/frame/lang.ts';
-import { plain } from '../../widgets/ui/text/backticks.ts';
-import { InlineMarkdown } from '../../widgets/ui/text/InlineMarkdown.tsx';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
+import { shownOrder } from '#course/quiz/shuffle.ts';
+import { AnswerCard } from '#widgets/study/quiz/AnswerCard.tsx';
+import { quizTexts } from '#widgets/study/quiz/texts.ts';
+import { useLang } from '#widgets/ui/frame/lang.ts';
+import { plain } from '#widgets/ui/text/backticks.ts';
+import { InlineMarkdown } from '#widgets/ui/text/InlineMarkdown.tsx';
 
 interface Props<Question = LocalQuestion> {
   /** The name of the fields, and the prefix of the verdict's id. */

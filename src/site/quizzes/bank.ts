@@ -1,13 +1,13 @@
 /** The question bank as the pages use it: read and checked once while the site is built. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { buildResult } from '../../course/base/build-results.ts';
-import { type BankEntry, variantOf } from '../../course/quiz/bank.ts';
-import { moduleOfKey } from '../../course/quiz/key.ts';
-import type { BankQuestion } from '../../course/quiz/local-bank.ts';
-import { localQuestion } from '../../course/quiz/local-question.ts';
-import type { Question } from '../../course/quiz/question.ts';
-import { TEMPLATES } from '../../course/quiz/templates/index.ts';
-import type { Lang } from '../../i18n/language.ts';
+import { buildResult } from '#course/base/build-results.ts';
+import { type BankEntry, variantOf } from '#course/quiz/bank.ts';
+import { moduleOfKey } from '#course/quiz/key.ts';
+import type { BankQuestion } from '#course/quiz/local-bank.ts';
+import { localQuestion } from '#course/quiz/local-question.ts';
+import type { Question } from '#course/quiz/question.ts';
+import { TEMPLATES } from '#course/quiz/templates/index.ts';
+import type { Lang } from '#i18n/language.ts';
 import { checkQuizFiles } from './quiz-files.ts';
 
 /**

@@ -1,10 +1,10 @@
 /** The flash cards for commands and key figures, from `content/cards.yaml`. */
 import { parseFrontmatter } from 'astro/markdown';
 import { z } from 'astro/zod';
-import { KEY_FIGURES } from '../../course/cards/figures.ts';
-import { fill } from '../../course/quiz/template.ts';
-import type { Lang } from '../../i18n/language.ts';
-import type { CardFace } from '../../widgets/study/cards/faces.ts';
+import { KEY_FIGURES } from '#course/cards/figures.ts';
+import { fill } from '#course/quiz/template.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { CardFace } from '#widgets/study/cards/faces.ts';
 import { contentFile } from '../build/content-file.ts';
 import { COURSE, lessonSlug } from '../course/course-map.ts';
 import { currentLessonId } from '../course/merged-lessons.ts';

@@ -1,8 +1,8 @@
 /** Names the section of a lesson that teaches a question's answer. */
 
 import { getEntry, render } from 'astro:content';
-import type { LocalQuestion } from '../../course/quiz/local-question.ts';
-import { type Lang, languageFolder } from '../../i18n/language.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
+import { type Lang, languageFolder } from '#i18n/language.ts';
 import { LESSON_PAGES } from '../course/course-map.ts';
 import { oldAnchorsOf, targetOf } from '../course/old-anchors.ts';
 

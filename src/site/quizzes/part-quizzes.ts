@@ -1,9 +1,9 @@
 /** Lists the quizzes for the practice page: one on the whole course, and one for each of its parts. */
-import { MIXED_QUIZ_SIZE, questionsOn, SHORT_COURSE_QUIZ_SIZE } from '../../course/quiz/draw.ts';
-import type { BankQuestion } from '../../course/quiz/local-bank.ts';
-import type { Lang } from '../../i18n/language.ts';
-import type { ListedQuiz } from '../../widgets/study/quiz/PartQuizzes.tsx';
-import { quizTexts } from '../../widgets/study/quiz/texts.ts';
+import { MIXED_QUIZ_SIZE, questionsOn, SHORT_COURSE_QUIZ_SIZE } from '#course/quiz/draw.ts';
+import type { BankQuestion } from '#course/quiz/local-bank.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { ListedQuiz } from '#widgets/study/quiz/PartQuizzes.tsx';
+import { quizTexts } from '#widgets/study/quiz/texts.ts';
 import { PARTS } from '../course/course-map.ts';
 import { localBank } from './bank.ts';
 

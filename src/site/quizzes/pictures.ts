@@ -1,19 +1,19 @@
 /** Loads the picture questions from YAML at build time, and caches the variants (cases) of each type (family). */
 import { readFileSync } from 'node:fs';
 import { z } from 'astro/zod';
-import { buildResult } from '../../course/base/build-results.ts';
-import { idOfKey } from '../../course/quiz/key.ts';
-import type { PictureQuestion } from '../../course/quiz/local-question.ts';
+import { buildResult } from '#course/base/build-results.ts';
+import { idOfKey } from '#course/quiz/key.ts';
+import type { PictureQuestion } from '#course/quiz/local-question.ts';
 import {
   caseKey,
   type FamilyCases,
   type PictureEntry,
   pictureQuestion,
-} from '../../course/quiz/pictures/entry.ts';
-import { CASE_LEVELS, FAMILY_IDS, type FamilyId } from '../../course/quiz/pictures/family.ts';
-import { selectCases } from '../../course/quiz/pictures/select-cases.ts';
-import { CASE_SOURCES } from '../../course/quiz/pictures/sources.ts';
-import type { Lang } from '../../i18n/language.ts';
+} from '#course/quiz/pictures/entry.ts';
+import { CASE_LEVELS, FAMILY_IDS, type FamilyId } from '#course/quiz/pictures/family.ts';
+import { selectCases } from '#course/quiz/pictures/select-cases.ts';
+import { CASE_SOURCES } from '#course/quiz/pictures/sources.ts';
+import type { Lang } from '#i18n/language.ts';
 import { LESSONS } from '../course/course-map.ts';
 import { readQuiz } from './quiz-files.ts';
 

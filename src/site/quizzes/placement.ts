@@ -1,6 +1,6 @@
 /** The modules with their questions for the placement test. */
-import { type PlacementModule, RIGHT_NEEDED } from '../../course/advice/placement.ts';
-import type { BankQuestion } from '../../course/quiz/local-bank.ts';
+import { type PlacementModule, RIGHT_NEEDED } from '#course/advice/placement.ts';
+import type { BankQuestion } from '#course/quiz/local-bank.ts';
 import { COURSE_FILE, type CourseModule } from '../course/course-schema.ts';
 
 /** The minimum number of options of a placement question. Fewer would be too easy to guess. */

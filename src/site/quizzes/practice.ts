@@ -1,8 +1,8 @@
 /** Builds the practice page's data: the flash cards, and the index of questions and cards by lesson. */
-import type { Catalog } from '../../course/practice/catalog.ts';
-import { type BankQuestion, byKey } from '../../course/quiz/local-bank.ts';
-import type { Lang } from '../../i18n/language.ts';
-import type { CardFace } from '../../widgets/study/cards/faces.ts';
+import type { Catalog } from '#course/practice/catalog.ts';
+import { type BankQuestion, byKey } from '#course/quiz/local-bank.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { CardFace } from '#widgets/study/cards/faces.ts';
 import { COURSE } from '../course/course-map.ts';
 import { currentLessonId } from '../course/merged-lessons.ts';
 import { glossaryCards } from '../glossary/cards.ts';

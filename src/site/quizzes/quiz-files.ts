@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { parseFrontmatter } from 'astro/markdown';
 import { z } from 'astro/zod';
-import { type CheckedBank, checkBank, type QuizFile } from '../../course/quiz/bank.ts';
+import { type CheckedBank, checkBank, type QuizFile } from '#course/quiz/bank.ts';
 import { COURSE, LESSONS } from '../course/course-map.ts';
 import { currentLessonId } from '../course/merged-lessons.ts';
 

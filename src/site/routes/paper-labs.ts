@@ -1,6 +1,6 @@
 /** `/paper-labs.json`: the questions of each revision of the labs without a cluster. Hand-ins are graded against them. */
 import type { APIRoute } from 'astro';
-import { type PaperLab, paperSteps } from '../../course/assignment/grade/material.ts';
+import { type PaperLab, paperSteps } from '#course/assignment/grade/material.ts';
 import { loadPaperLabs } from '../exercises/index.ts';
 import { ROUTE_LOCALES, toLang } from '../lang.ts';
 

@@ -1,6 +1,6 @@
 /** `/questions/M4.json`, `/en/questions/retired.json`: the files that `load-bank.ts` downloads. */
 import type { APIRoute } from 'astro';
-import { FAMILY_IDS } from '../../course/quiz/pictures/family.ts';
+import { FAMILY_IDS } from '#course/quiz/pictures/family.ts';
 import { COURSE } from '../course/course-map.ts';
 import { ROUTE_LOCALES, toLang } from '../lang.ts';
 import { localBank, retiredBank } from '../quizzes/bank.ts';

@@ -2,8 +2,8 @@
 
 import { stopwords as english } from '@orama/stopwords/english';
 import { stopwords as german } from '@orama/stopwords/german';
-import chapters from '../../../content/admin-guide.json' with { type: 'json' };
-import { type Lang, splitLanguage } from '../../i18n/language.ts';
+import chapters from '#content/admin-guide.json' with { type: 'json' };
+import { type Lang, splitLanguage } from '#i18n/language.ts';
 import type { SiteFiles } from '../build/site-files.ts';
 import { COURSE, LESSON_PAGES } from '../course/course-map.ts';
 import { builtInCatalog, guideOf } from '../exercises/catalog.ts';

@@ -1,5 +1,5 @@
 /** The format of the search index. The build writes one file per language. */
-import type { Lang } from '../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import type { Chapter } from '../how-to/upstream-links.ts';
 
 export const INDEX_FILE = 'search.json';

@@ -1,7 +1,7 @@
 /** Reads `content/search.yaml`. */
 import { z } from 'astro/zod';
 import { parse } from 'yaml';
-import { LANGUAGES, type Lang } from '../../i18n/language.ts';
+import { LANGUAGES, type Lang } from '#i18n/language.ts';
 import { contentFile } from '../build/content-file.ts';
 import { currentLessonPage } from '../course/merged-lessons.ts';
 import { PURPOSES } from './index-file.ts';

@@ -2,7 +2,7 @@
 import { stemmer as english } from '@orama/stemmers/english';
 import { stemmer as german } from '@orama/stemmers/german';
 import SearchableMap from 'minisearch/SearchableMap';
-import type { Lang } from '../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import type { SearchIndex } from './index-file.ts';
 
 const STEMMERS: Readonly<Record<Lang, (word: string) => string>> = { de: german, en: english };

@@ -1,10 +1,10 @@
 /** The translated captions of a lesson's transcript: everything except commands and output. */
 
-import type { ScriptLine } from '../../course/script/play.ts';
-import { durationText, spanText } from '../../i18n/duration.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { faultSentence } from '../../widgets/workbench/fault-sentence.ts';
-import { scenarioText, sessionTexts } from '../../widgets/workbench/session-texts.ts';
+import type { ScriptLine } from '#course/script/play.ts';
+import { durationText, spanText } from '#i18n/duration.ts';
+import type { Lang } from '#i18n/language.ts';
+import { faultSentence } from '#widgets/workbench/fault-sentence.ts';
+import { scenarioText, sessionTexts } from '#widgets/workbench/session-texts.ts';
 import type { DemoStage } from './demo-stages.ts';
 
 /** Describes a transcript's starting point: the scenario, then the demo stage. */

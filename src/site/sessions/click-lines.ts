@@ -1,11 +1,11 @@
 /** Describes how to perform a lesson's command in the Proxmox VE web interface, with one line per action. */
 
-import type { Command } from '../../course/script/script.ts';
-import { clickPath } from '../../course/web-interface/path.ts';
-import type { Lang } from '../../i18n/language.ts';
-import type { ShellWorld } from '../../shell/types.ts';
-import { describeMove } from '../../widgets/workbench/click-path/describe.ts';
-import { ARROW, type PathStep } from '../../widgets/workbench/click-path/step.ts';
+import type { Command } from '#course/script/script.ts';
+import { clickPath } from '#course/web-interface/path.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { describeMove } from '#widgets/workbench/click-path/describe.ts';
+import { ARROW, type PathStep } from '#widgets/workbench/click-path/step.ts';
 
 export interface ClickLine {
   /** The node whose browser tab is used. Undefined if the path begins with that node. */

@@ -1,8 +1,8 @@
-import type { Transcript } from '../../course/run/transcript.ts';
-import { DUAL_NODE } from '../../course/start/presets.ts';
-import { loadSimulation } from '../../course/start/simulation.ts';
-import type { Lang } from '../../i18n/language.ts';
-import type { ShellWorld } from '../../shell/types.ts';
+import type { Transcript } from '#course/run/transcript.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
+import { loadSimulation } from '#course/start/simulation.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { ShellWorld } from '#shell/types.ts';
 import { loadSetup } from '../exercises/index.ts';
 import { type ClickLine, clickLines } from './click-lines.ts';
 import { DEMO_CLUSTER, demoStep } from './demo-file.ts';

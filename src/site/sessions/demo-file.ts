@@ -1,7 +1,7 @@
 /** Reads the cluster and the steps from the live demo's exercise file. */
 import { join } from 'node:path';
-import { DEMO_ID } from '../../course/exercise/play.ts';
-import type { StepFile } from '../../course/exercise/schema.ts';
+import { DEMO_ID } from '#course/exercise/play.ts';
+import type { StepFile } from '#course/exercise/schema.ts';
 import { LABS_FOLDER, readExercise } from '../exercises/files.ts';
 
 const { file } = readExercise(join(LABS_FOLDER, DEMO_ID));

@@ -1,11 +1,11 @@
 /** Runs a lesson's transcript on the simulator at build time. */
 import { stripVTControlCharacters } from 'node:util';
-import { buildResult } from '../../course/base/build-results.ts';
-import { inputsSince, type TranscriptStep } from '../../course/run/transcript.ts';
-import { parseScriptLine, playLine, type ScriptLine } from '../../course/script/play.ts';
-import { simulationOf } from '../../course/start/simulation.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { openSessions } from '../../widgets/workbench/scene/cluster-scene.ts';
+import { buildResult } from '#course/base/build-results.ts';
+import { inputsSince, type TranscriptStep } from '#course/run/transcript.ts';
+import { parseScriptLine, playLine, type ScriptLine } from '#course/script/play.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import type { Lang } from '#i18n/language.ts';
+import { openSessions } from '#widgets/workbench/scene/cluster-scene.ts';
 import { type ClickLine, clickLines } from './click-lines.ts';
 import { linesUntil } from './demo-stages.ts';
 import { type SessionOrigin, sessionStart } from './session-start.ts';

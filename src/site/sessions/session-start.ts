@@ -1,5 +1,5 @@
 /** Builds the simulator's starting state (`Start`) for a terminal transcript in a lesson. */
-import type { Start } from '../../course/start/start.ts';
+import type { Start } from '#course/start/start.ts';
 import { type DemoStage, linesUntil } from './demo-stages.ts';
 
 export interface SessionOrigin {

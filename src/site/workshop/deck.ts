@@ -2,7 +2,7 @@
  * Builds the workshop's deck from its timetable. Each stretch of exercises and breaks between blocks of slides gets
  * one slide that lists them.
  */
-import type { DeckPart } from '../../presenter/slides.ts';
+import type { DeckPart } from '#presenter/slides.ts';
 import type { Slot } from './plan.ts';
 
 interface WorkshopPart extends DeckPart {

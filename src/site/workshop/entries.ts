@@ -1,5 +1,5 @@
-import type { Lang } from '../../i18n/language.ts';
-import { pagePath } from '../../widgets/ui/frame/page-path.ts';
+import type { Lang } from '#i18n/language.ts';
+import { pagePath } from '#widgets/ui/frame/page-path.ts';
 import type { Slot } from './plan.ts';
 import { workshopTexts } from './texts.ts';
 

@@ -1,6 +1,6 @@
-import { toLang } from '../../i18n/language.ts';
-import { publicUrlTexts } from '../../presenter/audience/audience-address.ts';
-import { publicAddress, reachOf } from '../../widgets/ui/frame/public-address.ts';
+import { toLang } from '#i18n/language.ts';
+import { publicUrlTexts } from '#presenter/audience/audience-address.ts';
+import { publicAddress, reachOf } from '#widgets/ui/frame/public-address.ts';
 
 // Script of the workshop pages: writes out each link's full URL for printing, and enables the print button.
 for (const link of document.querySelectorAll<HTMLAnchorElement>('.workshop [data-address]')) {

@@ -1,10 +1,10 @@
 /** The timetable of the one-day workshop, from `content/workshop.yaml`. */
 import { isDeepStrictEqual } from 'node:util';
-import type { TaskChoice } from '../../course/assignment/choice.ts';
-import { caseNumberOf, parseCase } from '../../course/drill/case-number.ts';
-import { type Incident, incidentOf } from '../../course/drill/incident.ts';
-import type { Exercise } from '../../course/exercise/exercise.ts';
-import { inLanguage, type Lang } from '../../i18n/language.ts';
+import type { TaskChoice } from '#course/assignment/choice.ts';
+import { caseNumberOf, parseCase } from '#course/drill/case-number.ts';
+import { type Incident, incidentOf } from '#course/drill/incident.ts';
+import type { Exercise } from '#course/exercise/exercise.ts';
+import { inLanguage, type Lang } from '#i18n/language.ts';
 import { COURSE, type CourseModule } from '../course/course-map.ts';
 import { loadExercise } from '../exercises/index.ts';
 import { loadTickets } from '../exercises/tickets.ts';

@@ -1,11 +1,11 @@
 /** Computes the answers for a solution sheet by playing each step's solution, as the lab does. */
 
-import { asyncBuildResult } from '../../course/base/build-results.ts';
-import type { Exercise, Step } from '../../course/exercise/exercise.ts';
-import { playStep } from '../../course/exercise/play.ts';
-import type { LocalQuestion } from '../../course/quiz/local-question.ts';
-import { describeFailure } from '../../course/script/run.ts';
-import { loadSimulation } from '../../course/start/simulation.ts';
+import { asyncBuildResult } from '#course/base/build-results.ts';
+import type { Exercise, Step } from '#course/exercise/exercise.ts';
+import { playStep } from '#course/exercise/play.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
+import { describeFailure } from '#course/script/run.ts';
+import { loadSimulation } from '#course/start/simulation.ts';
 import { loadSetup } from '../exercises/index.ts';
 
 export interface PlayedStep {

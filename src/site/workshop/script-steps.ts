@@ -1,6 +1,6 @@
-import type { ScriptLine } from '../../course/script/script.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { faultSentence } from '../../widgets/workbench/fault-sentence.ts';
+import type { ScriptLine } from '#course/script/script.ts';
+import type { Lang } from '#i18n/language.ts';
+import { faultSentence } from '#widgets/workbench/fault-sentence.ts';
 import { workshopTexts } from './texts.ts';
 
 /** An instruction on a sheet: text to type, or a sentence that describes another action. */

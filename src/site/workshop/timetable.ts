@@ -1,7 +1,7 @@
 /** Reads and checks the workshop's timetable. */
 import { parse } from 'yaml';
 import * as z from 'zod/mini';
-import { linkedSlide, type SlideInfo } from '../../presenter/slides.ts';
+import { linkedSlide, type SlideInfo } from '#presenter/slides.ts';
 import { contentFile } from '../build/content-file.ts';
 
 export const TIMETABLE_FILE = 'content/workshop.yaml';

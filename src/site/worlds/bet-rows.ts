@@ -1,20 +1,17 @@
 /** The figures of the slide that settles the bet: the demo's power cut, and the planner's example of a destroyed server. */
 
-import { asyncBuildResult } from '../../course/base/build-results.ts';
-import { DemoPlayer } from '../../course/demo/player.ts';
-import { measurePowerCut, type PowerCut } from '../../course/exercise/facts/power-cut.ts';
-import { DEMO_ID } from '../../course/exercise/play.ts';
-import { planCluster } from '../../course/models/cluster-planner/plan.ts';
-import { simulationTarget } from '../../course/script/target.ts';
-import { simulationOf } from '../../course/start/simulation.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { resultTexts } from '../../presenter/demo/result-texts.ts';
-import {
-  optionFigures,
-  planFigures,
-} from '../../widgets/explorables/availability/cluster-planner/figures.ts';
-import { EXAMPLES } from '../../widgets/explorables/availability/cluster-planner/settings.ts';
-import { plannerTexts, timeText } from '../../widgets/explorables/availability/cluster-planner/texts.ts';
+import { asyncBuildResult } from '#course/base/build-results.ts';
+import { DemoPlayer } from '#course/demo/player.ts';
+import { measurePowerCut, type PowerCut } from '#course/exercise/facts/power-cut.ts';
+import { DEMO_ID } from '#course/exercise/play.ts';
+import { planCluster } from '#course/models/cluster-planner/plan.ts';
+import { simulationTarget } from '#course/script/target.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import type { Lang } from '#i18n/language.ts';
+import { resultTexts } from '#presenter/demo/result-texts.ts';
+import { optionFigures, planFigures } from '#widgets/explorables/availability/cluster-planner/figures.ts';
+import { EXAMPLES } from '#widgets/explorables/availability/cluster-planner/settings.ts';
+import { plannerTexts, timeText } from '#widgets/explorables/availability/cluster-planner/texts.ts';
 import { loadExercise } from '../exercises/index.ts';
 
 async function playDemo(): Promise<PowerCut> {

@@ -4,24 +4,24 @@
  */
 import { createHash } from 'node:crypto';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { asyncBuildResult } from '../../course/base/build-results.ts';
-import { clickedInstructions, viewBefore } from '../../course/demo/clicked-step.ts';
-import { DemoPlayer, POLL_MS } from '../../course/demo/player.ts';
-import { type PreparedStep, packStep, unpackStep } from '../../course/demo/prepared-step.ts';
-import type { Exercise } from '../../course/exercise/exercise.ts';
-import { DEMO_ID } from '../../course/exercise/play.ts';
-import { type ScriptTarget, simulationTarget } from '../../course/script/target.ts';
-import { packWorld } from '../../course/start/packed-world.ts';
-import { simulationOf } from '../../course/start/simulation.ts';
-import { NEW_BROWSER } from '../../course/web-interface/browser.ts';
-import type { ClickTarget } from '../../course/web-interface/make-gesture.ts';
-import type { Lang } from '../../i18n/language.ts';
-import { cueMs, readingMs, TIME_LAPSE } from '../../widgets/activities/demo/playing-time.ts';
-import { START_FILE, stepFileName } from '../../widgets/activities/demo/step-files.ts';
-import type { StepTimes } from '../../widgets/activities/demo/timeline.ts';
-import type { InputMode } from '../../widgets/workbench/input-mode.ts';
-import { openSessions } from '../../widgets/workbench/scene/cluster-scene.ts';
-import { clusterViewTexts } from '../../widgets/workbench/web-interface/texts.ts';
+import { asyncBuildResult } from '#course/base/build-results.ts';
+import { clickedInstructions, viewBefore } from '#course/demo/clicked-step.ts';
+import { DemoPlayer, POLL_MS } from '#course/demo/player.ts';
+import { type PreparedStep, packStep, unpackStep } from '#course/demo/prepared-step.ts';
+import type { Exercise } from '#course/exercise/exercise.ts';
+import { DEMO_ID } from '#course/exercise/play.ts';
+import { type ScriptTarget, simulationTarget } from '#course/script/target.ts';
+import { packWorld } from '#course/start/packed-world.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { NEW_BROWSER } from '#course/web-interface/browser.ts';
+import type { ClickTarget } from '#course/web-interface/make-gesture.ts';
+import type { Lang } from '#i18n/language.ts';
+import { cueMs, readingMs, TIME_LAPSE } from '#widgets/activities/demo/playing-time.ts';
+import { START_FILE, stepFileName } from '#widgets/activities/demo/step-files.ts';
+import type { StepTimes } from '#widgets/activities/demo/timeline.ts';
+import type { InputMode } from '#widgets/workbench/input-mode.ts';
+import { openSessions } from '#widgets/workbench/scene/cluster-scene.ts';
+import { clusterViewTexts } from '#widgets/workbench/web-interface/texts.ts';
 import { loadExercise } from '../exercises/index.ts';
 
 interface PreparedDemo {

@@ -2,16 +2,16 @@
  * Simulates the eleven faults of lesson 3.2 on all three architectures at build time, so that the page shows results
  * without JavaScript.
  */
-import { worstLossMs } from '../../course/exercise/facts/power-cut.ts';
-import type { Architecture } from '../../course/three-architectures/architectures.ts';
-import { presetRun } from '../../course/three-architectures/preset-runs.ts';
-import type { FaultPreset } from '../../course/three-architectures/timeline.ts';
-import type { Lang } from '../../i18n/language.ts';
+import { worstLossMs } from '#course/exercise/facts/power-cut.ts';
+import type { Architecture } from '#course/three-architectures/architectures.ts';
+import { presetRun } from '#course/three-architectures/preset-runs.ts';
+import type { FaultPreset } from '#course/three-architectures/timeline.ts';
+import type { Lang } from '#i18n/language.ts';
 import {
   type ArchitectureResult,
   type ComparisonResult,
   summariseRun,
-} from '../../widgets/explorables/availability/three-architectures/result.ts';
+} from '#widgets/explorables/availability/three-architectures/result.ts';
 
 /** The effect of a fault on one architecture. */
 export function faultResult(

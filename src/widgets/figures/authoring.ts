@@ -89,13 +89,13 @@ export {
 
 // Texts, and numbers and durations in the reader's notation.
 
-export { formatHours } from '../../availability/notation/duration.ts';
-export { formatNumber } from '../../availability/notation/format-number.ts';
+export { formatHours } from '#availability/notation/duration.ts';
+export { formatNumber } from '#availability/notation/format-number.ts';
 export {
   formatAvailability,
   formatPercent,
   formatPercentExactly,
-} from '../../availability/notation/percent.ts';
-export { clockText, durationText, minuteClockText, secondsText } from '../../i18n/duration.ts';
-export type { Lang } from '../../i18n/language.ts';
-export { type Texts, textsFor } from '../../i18n/texts.ts';
+} from '#availability/notation/percent.ts';
+export { clockText, durationText, minuteClockText, secondsText } from '#i18n/duration.ts';
+export type { Lang } from '#i18n/language.ts';
+export { type Texts, textsFor } from '#i18n/texts.ts';

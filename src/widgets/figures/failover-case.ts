@@ -1,10 +1,10 @@
 /** The one failover that all figures show: the shop's node fails, and it was not the HA master. */
-import { BOOT_SECONDS } from '../../course/models/cluster/failover-seconds.ts';
+import { BOOT_SECONDS } from '#course/models/cluster/failover-seconds.ts';
 import {
   type FailoverTimes,
   failoverTimes,
   type HaTimeouts,
-} from '../../course/models/cluster/failover-timeline.ts';
+} from '#course/models/cluster/failover-timeline.ts';
 
 export interface FailoverCase extends FailoverTimes {
   /** How long before the failure the node last renewed its lock and its watchdog. */

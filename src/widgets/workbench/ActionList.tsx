@@ -1,11 +1,11 @@
 /** Lists a learner's actions with their simulated times. */
-import type { Journal } from '../../course/assignment/hand-in.ts';
-import { plainText } from '../../course/assignment/plain-text.ts';
-import type { Input } from '../../simulator/kernel/types.ts';
+import type { Journal } from '#course/assignment/hand-in.ts';
+import { plainText } from '#course/assignment/plain-text.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import { useLang } from '../ui/frame/lang.ts';
 import { actionText } from './action-text.ts';
 import './action-list.css';
-import { clockText } from '../../i18n/duration.ts';
+import { clockText } from '#i18n/duration.ts';
 
 interface Props {
   /** Inputs that a simulation has accepted. */

@@ -4,7 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { useLang } from '../ui/frame/lang.ts';
 import '../ui/drawings/tones.css';
-import { isReachedByClients } from '../../simulator/guests/client-reach.ts';
+import { isReachedByClients } from '#simulator/guests/client-reach.ts';
 import { useModule } from '../ui/frame/useModule.ts';
 import { browserOf, showTab } from './browser.ts';
 import './browser-tabs.css';

@@ -2,7 +2,7 @@
 import { useComputed } from '@preact/signals';
 import { Clock, Hourglass, Pause, Play, SkipForward, Undo2 } from 'lucide-preact';
 import { useEffect } from 'preact/hooks';
-import { clockText } from '../../i18n/duration.ts';
+import { clockText } from '#i18n/duration.ts';
 import { Button } from '../ui/controls/Button.tsx';
 import { useLang } from '../ui/frame/lang.ts';
 import { Menu } from '../ui/frame/Menu.tsx';

@@ -5,7 +5,7 @@
 
 import type { RefObject } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { Lang } from '../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { announce } from '../ui/announce/announce.ts';
 import { useLang } from '../ui/frame/lang.ts';
 import type { WorkbenchProps } from './props.ts';

@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { isSameStart, type Start } from '../../course/start/start.ts';
+import { isSameStart, type Start } from '#course/start/start.ts';
 import { withErrorBoundary } from '../ui/frame/ErrorBoundary.tsx';
 import { useLang } from '../ui/frame/lang.ts';
 import { initialPart } from '../ui/frame/saved-part.ts';

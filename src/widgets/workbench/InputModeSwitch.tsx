@@ -1,7 +1,7 @@
 /** The choice between working in the web interface and working in the terminal. */
-import de from '../../../content/i18n/input-mode.de.json' with { type: 'json' };
-import en from '../../../content/i18n/input-mode.en.json' with { type: 'json' };
-import { textsFor } from '../../i18n/texts.ts';
+import de from '#content/i18n/input-mode.de.json' with { type: 'json' };
+import en from '#content/i18n/input-mode.en.json' with { type: 'json' };
+import { textsFor } from '#i18n/texts.ts';
 import { useLang } from '../ui/frame/lang.ts';
 import { INPUT_MODES, type InputMode } from './input-mode.ts';
 import './input-mode.css';

@@ -1,6 +1,6 @@
-import type { Lang } from '../../i18n/language.ts';
-import { requestText } from '../../shell/requests.ts';
-import type { Input } from '../../simulator/kernel/types.ts';
+import type { Lang } from '#i18n/language.ts';
+import { requestText } from '#shell/requests.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import { faultSentence } from './fault-sentence.ts';
 import { sessionTexts } from './session-texts.ts';
 

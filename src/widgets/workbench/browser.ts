@@ -4,7 +4,7 @@
  * loaded.
  */
 import { type Signal, signal } from '@preact/signals';
-import { type Browser, NEW_BROWSER } from '../../course/web-interface/browser.ts';
+import { type Browser, NEW_BROWSER } from '#course/web-interface/browser.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** Runs a paused simulation clock for as long as a typed command or a web interface request needs to finish. */
-import type { Input } from '../../simulator/kernel/types.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import { onLearnerInput } from './scene/inputs.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 

@@ -14,6 +14,6 @@ declare module 'virtual:exercises' {
 
 /** The `lists` of the live demo's exercise file, for code that must not wait for the whole exercise. */
 declare module 'virtual:exercise-demo-lists' {
-  const lists: import('../../course/demo/plan.ts').DemoLists;
+  const lists: import('#course/demo/plan.ts').DemoLists;
   export default lists;
 }

@@ -1,13 +1,13 @@
 /** Loads a built-in exercise on a page, in one language. Import this file lazily, because it pulls in the checks. */
 import loaders from 'virtual:exercises';
-import { bindCheckedExercise } from '../../course/exercise/bind.ts';
-import type { CompiledExercise } from '../../course/exercise/compile.ts';
-import type { Exercise, ExerciseCode, Values } from '../../course/exercise/exercise.ts';
-import { referencedId, referencedRevision, referencedSetup } from '../../course/exercise/play.ts';
-import { pickRevision } from '../../course/exercise/revision.ts';
-import type { ScriptLine } from '../../course/script/script.ts';
-import type { StepsReference } from '../../course/start/start.ts';
-import type { Lang } from '../../i18n/language.ts';
+import { bindCheckedExercise } from '#course/exercise/bind.ts';
+import type { CompiledExercise } from '#course/exercise/compile.ts';
+import type { Exercise, ExerciseCode, Values } from '#course/exercise/exercise.ts';
+import { referencedId, referencedRevision, referencedSetup } from '#course/exercise/play.ts';
+import { pickRevision } from '#course/exercise/revision.ts';
+import type { ScriptLine } from '#course/script/script.ts';
+import type { StepsReference } from '#course/start/start.ts';
+import type { Lang } from '#i18n/language.ts';
 import { importWithRetry } from '../ui/frame/import-with-retry.ts';
 
 export interface ExerciseModule {

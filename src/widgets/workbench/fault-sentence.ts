@@ -1,5 +1,5 @@
-import type { Lang } from '../../i18n/language.ts';
-import type { Fault } from '../../simulator/hardware/types.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
 import { sessionTexts } from './session-texts.ts';
 
 /** Describes a fault in one sentence, such as "PMX1 loses power." */

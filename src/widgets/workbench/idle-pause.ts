@@ -2,7 +2,7 @@
  * Pauses the simulation clock on an unattended page. A run is replayed when it is reopened or graded, so a long idle
  * time would make it slow to reopen and exceed the grader's limits on simulated time and shell work.
  */
-import { SHELL_STEPS_MAX, SHELL_UNITS_MAX } from '../../course/run/limits.ts';
+import { SHELL_STEPS_MAX, SHELL_UNITS_MAX } from '#course/run/limits.ts';
 import { onLearnerInput } from './scene/inputs.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 

@@ -1,8 +1,8 @@
 /** Prefetches the code that a lab does not need for its first command, while the learner reads. */
 
-import type { Step } from '../../course/exercise/exercise.ts';
-import { commandsOf } from '../../course/script/script.ts';
-import { familiesToPrefetch, registry, wordsIn } from '../../shell/programs/registry.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import { commandsOf } from '#course/script/script.ts';
+import { familiesToPrefetch, registry, wordsIn } from '#shell/programs/registry.ts';
 import { isDataSaverOn } from '../ui/browser/data-saver.ts';
 import { idleAfter } from '../ui/browser/idle.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';

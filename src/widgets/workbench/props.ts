@@ -1,7 +1,7 @@
 /** The props that an activity (lesson, lab, demo, sandbox) passes to the workbench. */
 
 import type { ComponentChildren } from 'preact';
-import type { DemoLayout } from '../../course/demo/plan.ts';
+import type { DemoLayout } from '#course/demo/plan.ts';
 import type { ClusterView } from './picture/view.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 import type { DiscardTopic } from './scene/work-guard.ts';

@@ -4,8 +4,8 @@
  * workbenches without an exercise.
  */
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import type { HelpKind } from '../../course/progress/help.ts';
-import { isSameStart } from '../../course/start/start.ts';
+import type { HelpKind } from '#course/progress/help.ts';
+import { isSameStart } from '#course/start/start.ts';
 import { hasNewPart, linkWith, onAddressChange, partInAddress, revertAddress } from '../ui/frame/address.ts';
 import type { Fields } from '../ui/frame/fragment.ts';
 import { pageWork, savedFields, savePart } from '../ui/frame/saved-part.ts';

@@ -1,9 +1,9 @@
 /** Browser test helpers that act as a trainer or a learner on the English assignment pages. */
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
-import { byKey } from '../../../src/course/quiz/local-bank.ts';
-import type { LocalQuestion } from '../../../src/course/quiz/local-question.ts';
-import { localBank } from '../../../src/site/quizzes/bank.ts';
+import { byKey } from '#course/quiz/local-bank.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
+import { localBank } from '#site/quizzes/bank.ts';
 
 /** A file in the form that `setInputFiles` accepts. */
 export interface SavedFile {

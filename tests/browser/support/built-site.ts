@@ -1,7 +1,7 @@
 /** The files of `dist/` by their address. Each is read and parsed once. */
 import { globSync, readFileSync, statSync } from 'node:fs';
 import { parse } from 'node-html-parser';
-import { cached } from '../../../src/site/build/graph.ts';
+import { cached } from '#site/build/graph.ts';
 import { ACCESSIBILITY_RULES } from './markup/accessibility.ts';
 import { componentsOf } from './markup/components.ts';
 import { CONTENT_RULES, targetsOf } from './markup/content.ts';

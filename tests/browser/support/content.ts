@@ -1,6 +1,6 @@
 /** Counts that tests expect on the pages, taken from the content. */
 import { readFileSync } from 'node:fs';
-import { parseGlossary } from '../../../src/site/glossary/entry.ts';
+import { parseGlossary } from '#site/glossary/entry.ts';
 
 export const TERM_COUNT = parseGlossary(readFileSync('content/glossary.yaml', 'utf8')).length;
 

@@ -1,6 +1,6 @@
 /** Opens and operates slide decks. */
 import { type BrowserContext, expect, type Page } from '@playwright/test';
-import { serializeDeck } from '../../../src/presenter/custom/deck.ts';
+import { serializeDeck } from '#presenter/custom/deck.ts';
 import { courseSlide } from '../../unit/presenter/short-deck.ts';
 
 export const PATIENT = { timeout: 30_000 };

@@ -1,7 +1,7 @@
 /** Operates and checks the live demo, in a lesson or on a slide. */
 import { expect, type Page } from '@playwright/test';
-import type { Step } from '../../../src/course/exercise/exercise.ts';
-import type { Phase } from '../../../src/widgets/activities/demo/model.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import type { Phase } from '#widgets/activities/demo/model.ts';
 
 export async function expectStep(page: Page, id: string, phase: Phase): Promise<void> {
   // Allow a long timeout, because a jump simulates all the steps before its target.

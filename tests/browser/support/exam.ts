@@ -6,20 +6,20 @@ import {
   submitPractical,
   submitWritten,
   withAttempt,
-} from '../../../src/course/exam/attempt.ts';
-import { drawExam } from '../../../src/course/exam/draw.ts';
-import { drawIncident } from '../../../src/course/exam/incidents.ts';
-import { assignmentOf, practicalStart, TASKS } from '../../../src/course/exam/tasks.ts';
-import { failoversOf } from '../../../src/course/exercise/facts/failovers.ts';
-import { formatProgress } from '../../../src/course/progress/format.ts';
-import { EMPTY_PROGRESS, withEntry } from '../../../src/course/progress/saved-progress.ts';
-import { byKey } from '../../../src/course/quiz/local-bank.ts';
-import { rightAnswer } from '../../../src/course/quiz/right-answer.ts';
-import { encodeRun } from '../../../src/course/run/saved-run.ts';
-import { runAtOnce } from '../../../src/course/script/run.ts';
-import { commandsOf, parseSolution } from '../../../src/course/script/script.ts';
-import { simulationOf } from '../../../src/course/start/simulation.ts';
-import { localBank } from '../../../src/site/quizzes/bank.ts';
+} from '#course/exam/attempt.ts';
+import { drawExam } from '#course/exam/draw.ts';
+import { drawIncident } from '#course/exam/incidents.ts';
+import { assignmentOf, practicalStart, TASKS } from '#course/exam/tasks.ts';
+import { failoversOf } from '#course/exercise/facts/failovers.ts';
+import { formatProgress } from '#course/progress/format.ts';
+import { EMPTY_PROGRESS, withEntry } from '#course/progress/saved-progress.ts';
+import { byKey } from '#course/quiz/local-bank.ts';
+import { rightAnswer } from '#course/quiz/right-answer.ts';
+import { encodeRun } from '#course/run/saved-run.ts';
+import { runAtOnce } from '#course/script/run.ts';
+import { commandsOf, parseSolution } from '#course/script/script.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { localBank } from '#site/quizzes/bank.ts';
 import { solutionsBefore, tasksOf } from '../../unit/course/exam/solution.ts';
 import { incidentFor, TICKETS } from '../../unit/labs/drills/play.ts';
 

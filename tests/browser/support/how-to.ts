@@ -1,7 +1,7 @@
 /** What holds for the page of every how-to guide. */
 import { expect, type Page } from '@playwright/test';
-import { guideOf } from '../../../src/site/exercises/catalog.ts';
-import { CATALOG } from '../../../src/site/exercises/index.ts';
+import { guideOf } from '#site/exercises/catalog.ts';
+import { CATALOG } from '#site/exercises/index.ts';
 
 export const GUIDES = CATALOG.flatMap((entry) => guideOf(entry) ?? []);
 export const CONTROLS =

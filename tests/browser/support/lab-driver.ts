@@ -1,18 +1,18 @@
 /** Solves a lab in the browser with the keyboard alone, without clicks or programmatic focus. */
 
 import { expect, type Locator, type Page } from '@playwright/test';
-import type { Exercise, Question, Step } from '../../../src/course/exercise/exercise.ts';
-import type { LocalQuestion } from '../../../src/course/quiz/local-question.ts';
-import { rightAnswer } from '../../../src/course/quiz/right-answer.ts';
-import { decodeRun, type SavedRun } from '../../../src/course/run/saved-run.ts';
-import type { Command } from '../../../src/course/script/script.ts';
-import { loadSimulation } from '../../../src/course/start/simulation.ts';
-import { toStart } from '../../../src/course/start/start.ts';
-import type { ShellWorld } from '../../../src/shell/types.ts';
-import type { Fault } from '../../../src/simulator/hardware/types.ts';
-import { labSlug } from '../../../src/site/exercises/catalog.ts';
-import { labName, loadSetup } from '../../../src/site/exercises/index.ts';
-import { parseFragment, readPart } from '../../../src/widgets/ui/frame/fragment.ts';
+import type { Exercise, Question, Step } from '#course/exercise/exercise.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
+import { rightAnswer } from '#course/quiz/right-answer.ts';
+import { decodeRun, type SavedRun } from '#course/run/saved-run.ts';
+import type { Command } from '#course/script/script.ts';
+import { loadSimulation } from '#course/start/simulation.ts';
+import { toStart } from '#course/start/start.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import { labSlug } from '#site/exercises/catalog.ts';
+import { labName, loadSetup } from '#site/exercises/index.ts';
+import { parseFragment, readPart } from '#widgets/ui/frame/fragment.ts';
 import { expectFewButtons } from './task-pane.ts';
 import { probe, typeOver } from './widgets.ts';
 

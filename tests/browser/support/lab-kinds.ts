@@ -1,8 +1,8 @@
 /** Sorts the labs into kinds that differ in layout, and finds the hardest case of each. */
-import type { Exercise } from '../../../src/course/exercise/exercise.ts';
-import { commandsOf } from '../../../src/course/script/script.ts';
-import { BUILD_A_CLUSTER_ID, builtInCatalog, guideOf } from '../../../src/site/exercises/catalog.ts';
-import { loadExercise } from '../../../src/site/exercises/index.ts';
+import type { Exercise } from '#course/exercise/exercise.ts';
+import { commandsOf } from '#course/script/script.ts';
+import { BUILD_A_CLUSTER_ID, builtInCatalog, guideOf } from '#site/exercises/catalog.ts';
+import { loadExercise } from '#site/exercises/index.ts';
 import { firstStepLines } from '../../unit/widgets/activities/lab/task-pane-lines.ts';
 
 const ENTRIES = builtInCatalog().filter(({ kind, id }) => kind === 'lab' && id !== BUILD_A_CLUSTER_ID);

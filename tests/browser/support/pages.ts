@@ -1,7 +1,7 @@
 /** The site's pages by kind. Slugs are below a language's root: `''`, `about/`, `availability/formula/` … */
 import { existsSync, readdirSync } from 'node:fs';
-import { BUILD_A_CLUSTER_ID, builtInCatalog } from '../../../src/site/exercises/catalog.ts';
-import { forwardings } from '../../../src/site/forwarding/forwardings.ts';
+import { BUILD_A_CLUSTER_ID, builtInCatalog } from '#site/exercises/catalog.ts';
+import { forwardings } from '#site/forwarding/forwardings.ts';
 
 /** The pages of `content/docs/` in one language. */
 export const CONTENT_SLUGS = readdirSync('content/docs', { recursive: true, encoding: 'utf8' })

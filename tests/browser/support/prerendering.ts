@@ -4,7 +4,7 @@
  */
 import { test as base, expect } from '@playwright/test';
 import type { CDPSession } from 'puppeteer-core';
-import { launchPrerenderingBrowser, onNewPage } from '../../../tools/browser/prerendering.ts';
+import { launchPrerenderingBrowser, onNewPage } from '#tools/browser/prerendering.ts';
 
 export const STARTED = "!!$('astro-island:not([ssr]) .wb')";
 const PATIENT = { timeout: 60_000, intervals: [200] };

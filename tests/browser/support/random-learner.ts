@@ -1,21 +1,15 @@
 /** Random work in the real course, as changes to the learner record that the pages would make. */
 import * as fc from 'fast-check';
-import { startAttempt, withAttempt } from '../../../src/course/exam/attempt.ts';
-import { INCIDENTS_TO_PASS } from '../../../src/course/exam/blueprint.ts';
-import { drawExam } from '../../../src/course/exam/draw.ts';
-import { TASKS } from '../../../src/course/exam/tasks.ts';
-import { withLessonRead } from '../../../src/course/progress/added-lessons.ts';
-import { drillHelp, withDrillHelp, withDrillResult } from '../../../src/course/progress/drills.ts';
-import { readEntry, type SavedProgress, withEntry } from '../../../src/course/progress/saved-progress.ts';
-import { SHORT_COURSE_QUIZ } from '../../../src/course/progress/short-course.ts';
-import {
-  COURSE,
-  LESSONS,
-  PARTS,
-  requiredWithLesson,
-  SHORT_COURSE_LESSONS,
-} from '../../../src/site/course/course-map.ts';
-import { GUIDE_LABS, LESSON_LABS } from '../../../src/site/labs/catalog.ts';
+import { startAttempt, withAttempt } from '#course/exam/attempt.ts';
+import { INCIDENTS_TO_PASS } from '#course/exam/blueprint.ts';
+import { drawExam } from '#course/exam/draw.ts';
+import { TASKS } from '#course/exam/tasks.ts';
+import { withLessonRead } from '#course/progress/added-lessons.ts';
+import { drillHelp, withDrillHelp, withDrillResult } from '#course/progress/drills.ts';
+import { readEntry, type SavedProgress, withEntry } from '#course/progress/saved-progress.ts';
+import { SHORT_COURSE_QUIZ } from '#course/progress/short-course.ts';
+import { COURSE, LESSONS, PARTS, requiredWithLesson, SHORT_COURSE_LESSONS } from '#site/course/course-map.ts';
+import { GUIDE_LABS, LESSON_LABS } from '#site/labs/catalog.ts';
 import { bank, course, idsIn, MODULES, placementResultFor } from '../../unit/course/advice/learners.ts';
 
 type Change = (record: SavedProgress, nowMs: number) => SavedProgress;

@@ -1,7 +1,7 @@
 /** What the built HTML of the decks shows. These tests start no browser. */
 import { expect, test } from '@playwright/test';
-import { WEBINAR_SLIDES } from '../../../src/presenter/slides.ts';
-import { COURSE } from '../../../src/site/course/course-map.ts';
+import { WEBINAR_SLIDES } from '#presenter/slides.ts';
+import { COURSE } from '#site/course/course-map.ts';
 import { LANGUAGES } from '../support/accessibility.ts';
 import { documentAt } from '../support/built-site.ts';
 import { ORIGINAL_POINTS, pointsIn, TALK_POINTS } from '../support/talk-points.ts';

@@ -1,6 +1,6 @@
 /** The live demo in a talk, in the speaker's and the audience's window. */
 import { expect } from '@playwright/test';
-import { loadExercise } from '../../../src/site/exercises/index.ts';
+import { loadExercise } from '#site/exercises/index.ts';
 import { expectNoViolations } from '../support/accessibility.ts';
 import { currentSlide, openBothViews, PATIENT } from '../support/deck.ts';
 import {

@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
-import { loadExercise } from '../../../src/site/exercises/index.ts';
-import { courseDocument } from '../../../tools/handout/pages.ts';
-import { showDocument } from '../../../tools/handout/show-document.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { courseDocument } from '#tools/handout/pages.ts';
+import { showDocument } from '#tools/handout/show-document.ts';
 import { clippedElements, PAPER } from '../support/paper.ts';
 import { test } from '../support/test.ts';
 

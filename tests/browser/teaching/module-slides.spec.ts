@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { WEBINAR_SLIDES } from '../../../src/presenter/slides.ts';
+import { WEBINAR_SLIDES } from '#presenter/slides.ts';
 import { slideLayout } from '../../release/support/slide-layout.ts';
 import { documentAt } from '../support/built-site.ts';
 import { currentSlide, deckOf, OWN_DECK, openDeck, saveDeck } from '../support/deck.ts';

@@ -1,7 +1,7 @@
 /** A presenter edits a custom deck, records a demo for it, and presents it on an intranet address without TLS. */
 import { expect, type Page } from '@playwright/test';
-import { packFile } from '../../../src/course/files/packed.ts';
-import { INTRANET_HOST } from '../../../tools/browser/chromium.ts';
+import { packFile } from '#course/files/packed.ts';
+import { INTRANET_HOST } from '#tools/browser/chromium.ts';
 import { SHARED_DRILL } from '../../unit/course/exercise/shared-files.ts';
 import { MARKUP, PICTURE, SHORT_DECK } from '../../unit/presenter/short-deck.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';

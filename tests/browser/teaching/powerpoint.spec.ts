@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
-import { savePowerPoint } from '../../../tools/handout/print-view.ts';
+import { savePowerPoint } from '#tools/handout/print-view.ts';
 import { SHORT_DECK } from '../../unit/presenter/short-deck.ts';
 import { documentAt } from '../support/built-site.ts';
 import { saveDeck } from '../support/deck.ts';

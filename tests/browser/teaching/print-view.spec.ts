@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
-import { WEBINAR_SLIDES } from '../../../src/presenter/slides.ts';
-import { openPrintView, PRINT_VIEWS } from '../../../tools/handout/print-view.ts';
+import { WEBINAR_SLIDES } from '#presenter/slides.ts';
+import { openPrintView, PRINT_VIEWS } from '#tools/handout/print-view.ts';
 import { slideLayout } from '../../release/support/slide-layout.ts';
 import { SHORT_DECK } from '../../unit/presenter/short-deck.ts';
 import { OWN_DECK, printedIds, saveDeck } from '../support/deck.ts';

@@ -1,7 +1,7 @@
 /** Each question's QR code is read as a phone would read it, and opens that question. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import decodeQR from 'qr/decode.js';
-import { serializeDeck } from '../../../src/presenter/custom/deck.ts';
+import { serializeDeck } from '#presenter/custom/deck.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
 import { currentSlide, OWN_DECK, openDeck, PATIENT, saveDeck } from '../support/deck.ts';
 import { expectStep } from '../support/demo.ts';

@@ -1,7 +1,7 @@
 /** A trainer grades hand-ins. */
 import { expect, type Page } from '@playwright/test';
-import { type Assignment, assignmentId, writeAssignment } from '../../../src/course/assignment/assignment.ts';
-import { type TaskWork, writeHandIn } from '../../../src/course/assignment/hand-in.ts';
+import { type Assignment, assignmentId, writeAssignment } from '#course/assignment/assignment.ts';
+import { type TaskWork, writeHandIn } from '#course/assignment/hand-in.ts';
 import { handInOf } from '../../unit/course/assignment/class-results.ts';
 import { SHARED_DRILL } from '../../unit/course/exercise/shared-files.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';

@@ -1,7 +1,7 @@
 /** Opens a shared exercise from a file and from a link. */
 
 import { expect } from '@playwright/test';
-import { packFile } from '../../../src/course/files/packed.ts';
+import { packFile } from '#course/files/packed.ts';
 import { SHARED_DRILL, SHARED_PAPER_LAB } from '../../unit/course/exercise/shared-files.ts';
 import { expectNoViolations } from '../support/accessibility.ts';
 import { collectPageErrors } from '../support/page-errors.ts';

@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { WEBINAR_SLIDES } from '../../../src/presenter/slides.ts';
+import { WEBINAR_SLIDES } from '#presenter/slides.ts';
 import { slideLayout } from '../../release/support/slide-layout.ts';
 import { expectNoViolations } from '../support/accessibility.ts';
 import { currentSlide, openBothViews, openDeck, PATIENT } from '../support/deck.ts';

@@ -1,5 +1,5 @@
 import { parse } from 'node-html-parser';
-import type { SiteFiles } from '../../../src/site/build/site-files.ts';
+import type { SiteFiles } from '#site/build/site-files.ts';
 
 const ATTRIBUTES = ['href', 'src', 'component-url', 'renderer-url', 'data-engine', 'data-lesson'];
 

@@ -1,8 +1,8 @@
 /** An LMS for the SCORM tests: a server without directory indexes, and a player page that saves and clears storage as Moodle's does. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { type BrowserContext, expect, type Frame } from '@playwright/test';
-import { formatProgress } from '../../../src/course/progress/format.ts';
-import { EMPTY_PROGRESS, withEntry } from '../../../src/course/progress/saved-progress.ts';
+import { formatProgress } from '#course/progress/format.ts';
+import { EMPTY_PROGRESS, withEntry } from '#course/progress/saved-progress.ts';
 import { collectPageErrors } from '../../browser/support/page-errors.ts';
 import { moodleRuntime } from '../../unit/site/lms/moodle-runtime.ts';
 import { readArchive } from './servers.ts';

@@ -6,11 +6,11 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import { tmpdir } from 'node:os';
 import { dirname, extname, join } from 'node:path';
 import { test as base, expect } from '@playwright/test';
+import { cached } from '#site/build/graph.ts';
+import { unzipSite } from '#site/build/portable.ts';
+import type { SiteFiles } from '#site/build/site-files.ts';
+import { findNginx } from '#tools/browser/programs.ts';
 import manifest from '../../../package.json' with { type: 'json' };
-import { cached } from '../../../src/site/build/graph.ts';
-import { unzipSite } from '../../../src/site/build/portable.ts';
-import type { SiteFiles } from '../../../src/site/build/site-files.ts';
-import { findNginx } from '../../../tools/browser/programs.ts';
 
 export const portOf = (slot: number) =>
   Number(process.env.QUORATE_PORT ?? 4420) + 4 * Number(process.env.TEST_PARALLEL_INDEX ?? 0) + slot;

@@ -6,8 +6,8 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
-import { FONTS_ENV } from '../../../tools/browser/chromium.ts';
-import { findWebKit } from '../../../tools/browser/programs.ts';
+import { FONTS_ENV } from '#tools/browser/chromium.ts';
+import { findWebKit } from '#tools/browser/programs.ts';
 import { test as base, waitForServer } from './servers.ts';
 
 /** WebDriver's key code for Page Down. */

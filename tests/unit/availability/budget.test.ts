@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { interruptionsInBudget } from '../../../src/availability/budget.ts';
+import { interruptionsInBudget } from '#availability/budget.ts';
 
 describe('budgets', () => {
   it.each([

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fractionalNines, ninesOf, slideClasses, slideClassOf } from '../../../src/availability/classes.ts';
-import { fromAvailability } from '../../../src/availability/step.ts';
+import { fractionalNines, ninesOf, slideClasses, slideClassOf } from '#availability/classes.ts';
+import { fromAvailability } from '#availability/step.ts';
 
 const unavailabilityOf = (availability: number) => fromAvailability(availability).unavailability;
 

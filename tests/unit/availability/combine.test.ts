@@ -5,8 +5,8 @@ import {
   parallelUnavailability,
   redundantUnavailability,
   seriesUnavailability,
-} from '../../../src/availability/combine.ts';
-import { downtimeIn } from '../../../src/availability/downtime.ts';
+} from '#availability/combine.ts';
+import { downtimeIn } from '#availability/downtime.ts';
 
 const server = 8 / 26_288;
 const minutesPerYear = (u: number) => downtimeIn('year', u).downtimeHours * 60;

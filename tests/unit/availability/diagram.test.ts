@@ -1,15 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  type Diagram,
-  maximumBlocks,
-  type Redundant,
-  validateDiagram,
-} from '../../../src/availability/diagram.ts';
-import { downtimeIn } from '../../../src/availability/downtime.ts';
-import { evaluateDiagram } from '../../../src/availability/evaluate.ts';
-import { evaluateExpression } from '../../../src/availability/expression.ts';
-import { rankImportance } from '../../../src/availability/importance.ts';
+import { type Diagram, maximumBlocks, type Redundant, validateDiagram } from '#availability/diagram.ts';
+import { downtimeIn } from '#availability/downtime.ts';
+import { evaluateDiagram } from '#availability/evaluate.ts';
+import { evaluateExpression } from '#availability/expression.ts';
+import { rankImportance } from '#availability/importance.ts';
 
 const block = (id: string, availability: number): Diagram => ({
   kind: 'block',

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { downtimeIn, unavailabilityFromDowntime } from '../../../src/availability/downtime.ts';
-import { fromAvailability } from '../../../src/availability/step.ts';
+import { downtimeIn, unavailabilityFromDowntime } from '#availability/downtime.ts';
+import { fromAvailability } from '#availability/step.ts';
 
 const unavailabilityOf = (availability: number) => fromAvailability(availability).unavailability;
 const perYear = (availability: number) => downtimeIn('year', unavailabilityOf(availability)).downtimeHours;

@@ -1,10 +1,5 @@
 import { expect, it } from 'vitest';
-import {
-  failureChance,
-  isRateText,
-  mtbfHoursOf,
-  readFailureRate,
-} from '../../../src/availability/failure-rate.ts';
+import { failureChance, isRateText, mtbfHoursOf, readFailureRate } from '#availability/failure-rate.ts';
 
 it('converts 4.81 % to about 178,000 h, and back', () => {
   expect(mtbfHoursOf(0.0481)).toBeCloseTo(177_705, -1);

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { normaliseOutages, observedAvailability } from '../../../src/availability/observed.ts';
-import { availabilityFromRepair } from '../../../src/availability/repair.ts';
+import { normaliseOutages, observedAvailability } from '#availability/observed.ts';
+import { availabilityFromRepair } from '#availability/repair.ts';
 
 const outages = fc.array(
   fc.record({

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { expectedReadErrors, readErrorProbability, TERABYTE } from '../../../src/availability/read-errors.ts';
+import { expectedReadErrors, readErrorProbability, TERABYTE } from '#availability/read-errors.ts';
 
 describe('read errors', () => {
   it('occur once per 12.5 TB on average at a bit error rate of 10^-14', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { downtimeIn } from '../../../src/availability/downtime.ts';
-import { availabilityFromRepair, validateRepair } from '../../../src/availability/repair.ts';
-import { requiredMtbf, requiredMttr } from '../../../src/availability/required.ts';
+import { downtimeIn } from '#availability/downtime.ts';
+import { availabilityFromRepair, validateRepair } from '#availability/repair.ts';
+import { requiredMtbf, requiredMttr } from '#availability/required.ts';
 
 const server = { convention: 'uptime', mtbfHours: 26_280, mttrHours: 8 } as const;
 

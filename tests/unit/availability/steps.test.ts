@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { downtimeIn } from '../../../src/availability/downtime.ts';
-import { evaluateExpression } from '../../../src/availability/expression.ts';
-import { availabilityFromRepair } from '../../../src/availability/repair.ts';
-import { requiredMtbf, requiredMttr } from '../../../src/availability/required.ts';
-import type { CalculationStep } from '../../../src/availability/step.ts';
+import { downtimeIn } from '#availability/downtime.ts';
+import { evaluateExpression } from '#availability/expression.ts';
+import { availabilityFromRepair } from '#availability/repair.ts';
+import { requiredMtbf, requiredMttr } from '#availability/required.ts';
+import type { CalculationStep } from '#availability/step.ts';
 
 const hours = fc.double({ min: 0.01, max: 1e6, noNaN: true });
 const ratio = fc.double({ min: 0.001, max: 0.999_999, noNaN: true });

@@ -2,8 +2,8 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { COMMANDS } from '../../../src/cli/commands.ts';
-import { main } from '../../../src/cli/main.ts';
+import { COMMANDS } from '#cli/commands.ts';
+import { main } from '#cli/main.ts';
 
 async function run(...args: string[]) {
   const spies = [vi.spyOn(console, 'log'), vi.spyOn(console, 'error')].map((spy) =>

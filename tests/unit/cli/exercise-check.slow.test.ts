@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it, vi } from 'vitest';
-import { checkExercise } from '../../../src/cli/exercise/check.ts';
-import { main } from '../../../src/cli/main.ts';
-import { generatedFiles } from '../../../tools/exercise/generated.ts';
-import { createLab } from '../../../tools/exercise/new.ts';
+import { checkExercise } from '#cli/exercise/check.ts';
+import { main } from '#cli/main.ts';
+import { generatedFiles } from '#tools/exercise/generated.ts';
+import { createLab } from '#tools/exercise/new.ts';
 import { docExample } from '../support/doc-examples.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'exercise-'));

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
-import { main } from '../../../src/cli/main.ts';
-import { EXAMPLE } from '../../../src/widgets/activities/my-cluster/example.ts';
+import { main } from '#cli/main.ts';
+import { EXAMPLE } from '#widgets/activities/my-cluster/example.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-inspect-'));
 afterAll(() => rmSync(folder, { recursive: true }));

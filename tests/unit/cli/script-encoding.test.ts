@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { playScript, readScript } from '../../../src/cli/shell/script.ts';
-import { startSimulation } from '../../../src/shell/simulation.ts';
+import { playScript, readScript } from '#cli/shell/script.ts';
+import { startSimulation } from '#shell/simulation.ts';
 import { tempProject } from '../support/temp-project.ts';
 
 const SCRIPT = '// remark\nPMX1# echo Größe\n@ advance 1s\nPMX2# hostname\n';

@@ -3,15 +3,15 @@
 import { globSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { presetDesigns } from '../../../src/course/models/capacity-calculator/presets.ts';
-import { EXAMPLE } from '../../../src/course/models/expand-pool/own-pool.ts';
-import { LANGUAGES } from '../../../src/i18n/language.ts';
-import { NextMoves } from '../../../src/widgets/explorables/zfs/capacity-calculator/NextMoves.tsx';
-import { ExpandPool } from '../../../src/widgets/explorables/zfs/expand-pool/ExpandPool.tsx';
-import { EXTRAS } from '../../../src/widgets/explorables/zfs/expand-pool/extras.ts';
-import FromAToB from '../../../src/widgets/explorables/zfs/expand-pool/FromAToB.tsx';
-import RemoveCheck from '../../../src/widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
-import { type Settings, toolCodec } from '../../../src/widgets/explorables/zfs/expand-pool/settings.ts';
+import { presetDesigns } from '#course/models/capacity-calculator/presets.ts';
+import { EXAMPLE } from '#course/models/expand-pool/own-pool.ts';
+import { LANGUAGES } from '#i18n/language.ts';
+import { NextMoves } from '#widgets/explorables/zfs/capacity-calculator/NextMoves.tsx';
+import { ExpandPool } from '#widgets/explorables/zfs/expand-pool/ExpandPool.tsx';
+import { EXTRAS } from '#widgets/explorables/zfs/expand-pool/extras.ts';
+import FromAToB from '#widgets/explorables/zfs/expand-pool/FromAToB.tsx';
+import RemoveCheck from '#widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
+import { type Settings, toolCodec } from '#widgets/explorables/zfs/expand-pool/settings.ts';
 import { htmlIn } from '../support/language.ts';
 
 const COMMAND = /\bzpool (?:add|attach|detach|remove|replace|split)\b/;

@@ -1,15 +1,15 @@
 /** Plays each line of the cheat sheet on each cluster of the guides' matrix. */
 import { describe, expect, it } from 'vitest';
-import sheet from '../../../content/cheat-sheet.json' with { type: 'json' };
-import { openCluster } from '../../../src/course/how-to/clusters.ts';
-import { fillCommand, placeholdersIn } from '../../../src/course/how-to/fill-command.ts';
-import { EXAMPLE_NAME, isGuestWord } from '../../../src/course/how-to/names.ts';
-import { isReadOnly } from '../../../src/course/how-to/read-only.ts';
-import { harmsSince } from '../../../src/course/how-to/run-variant.ts';
-import type { MatrixCluster } from '../../../src/course/how-to/schema.ts';
-import { runFrom } from '../../../src/course/judge/baseline.ts';
-import { playLine } from '../../../src/course/script/play.ts';
-import { runContext } from '../../../src/site/how-to/files.ts';
+import sheet from '#content/cheat-sheet.json' with { type: 'json' };
+import { openCluster } from '#course/how-to/clusters.ts';
+import { fillCommand, placeholdersIn } from '#course/how-to/fill-command.ts';
+import { EXAMPLE_NAME, isGuestWord } from '#course/how-to/names.ts';
+import { isReadOnly } from '#course/how-to/read-only.ts';
+import { harmsSince } from '#course/how-to/run-variant.ts';
+import type { MatrixCluster } from '#course/how-to/schema.ts';
+import { runFrom } from '#course/judge/baseline.ts';
+import { playLine } from '#course/script/play.ts';
+import { runContext } from '#site/how-to/files.ts';
 
 const { matrix, wording } = runContext();
 const entries = sheet.sections.flatMap<{ line: string; notes?: string[] }>(({ lines }) => lines);

@@ -3,12 +3,12 @@ import fs, { globSync, readFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { basename } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { readOldAnchors } from '../../../src/site/course/old-anchors.ts';
-import { parseGlossary } from '../../../src/site/glossary/entry.ts';
-import { questionOf, runContext } from '../../../src/site/how-to/files.ts';
-import { factCards } from '../../../src/site/quizzes/fact-cards.ts';
-import { readSearchFile, termsFor } from '../../../src/site/search/search-file.ts';
-import { readTimetable } from '../../../src/site/workshop/timetable.ts';
+import { readOldAnchors } from '#site/course/old-anchors.ts';
+import { parseGlossary } from '#site/glossary/entry.ts';
+import { questionOf, runContext } from '#site/how-to/files.ts';
+import { factCards } from '#site/quizzes/fact-cards.ts';
+import { readSearchFile, termsFor } from '#site/search/search-file.ts';
+import { readTimetable } from '#site/workshop/timetable.ts';
 
 const read = (path: string): string => readFileSync(path, 'utf8');
 

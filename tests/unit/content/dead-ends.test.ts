@@ -1,9 +1,9 @@
 /** Wherever a guide stops its reader, it cures the fault, leads to a cure, or hands the reader on. */
 import { describe, expect, it } from 'vitest';
-import { LANGUAGES, type Lang } from '../../../src/i18n/language.ts';
-import { guideFields } from '../../../src/site/how-to/schema.ts';
-import { withVerifyText } from '../../../src/site/how-to/verify.ts';
-import { elementsOf, nodesOf, parsePage, readPage } from '../../../tools/content/lesson-page.ts';
+import { LANGUAGES, type Lang } from '#i18n/language.ts';
+import { guideFields } from '#site/how-to/schema.ts';
+import { withVerifyText } from '#site/how-to/verify.ts';
+import { elementsOf, nodesOf, parsePage, readPage } from '#tools/content/lesson-page.ts';
 import { GUIDES } from './dangerous-commands/sections.ts';
 
 /** Stops whose own words are the cure, or say that nothing is to be done. Their links only give the background. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { allDiagrams, diagramFor, staleDrawings } from '../../../src/site/diagrams/catalogue.ts';
-import { readDiagram, svgFileNameOf } from '../../../src/site/diagrams/source.ts';
-import { FRAME_WORDS } from '../../../tools/diagrams/drawing/frame-words.ts';
+import { allDiagrams, diagramFor, staleDrawings } from '#site/diagrams/catalogue.ts';
+import { readDiagram, svgFileNameOf } from '#site/diagrams/source.ts';
+import { FRAME_WORDS } from '#tools/diagrams/drawing/frame-words.ts';
 
 const sources = allDiagrams();
 const names = [...new Set(sources.map(({ name }) => name))].sort();

@@ -1,9 +1,9 @@
 /** Every error message has one source, a cause and an anchor, and reads the same in both languages. */
 import { describe, expect, it } from 'vitest';
-import { readOutcomes } from '../../../src/site/how-to/files.ts';
-import { messageAnchor } from '../../../src/site/how-to/messages.ts';
-import { guideFields } from '../../../src/site/how-to/schema.ts';
-import { elementsOf, readPage, slugsOf } from '../../../tools/content/lesson-page.ts';
+import { readOutcomes } from '#site/how-to/files.ts';
+import { messageAnchor } from '#site/how-to/messages.ts';
+import { guideFields } from '#site/how-to/schema.ts';
+import { elementsOf, readPage, slugsOf } from '#tools/content/lesson-page.ts';
 
 type Lang = 'de' | 'en';
 

@@ -1,10 +1,10 @@
 /** Every text gives the same figure for how long a failover takes, and that figure covers the simulator. */
 import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { PLANNED_FAILOVER_MINUTES } from '../../../src/course/models/cluster/failover-seconds.ts';
-import { BOOT_SECONDS, HA_TIMEOUTS, LOCK_SECONDS } from '../../../src/site/figures/worked/failover-plan.ts';
-import { workedValue } from '../../../src/site/figures/worked/worked-values.ts';
-import { failoverCase } from '../../../src/widgets/figures/failover-case.ts';
+import { PLANNED_FAILOVER_MINUTES } from '#course/models/cluster/failover-seconds.ts';
+import { BOOT_SECONDS, HA_TIMEOUTS, LOCK_SECONDS } from '#site/figures/worked/failover-plan.ts';
+import { workedValue } from '#site/figures/worked/worked-values.ts';
+import { failoverCase } from '#widgets/figures/failover-case.ts';
 import { failoverRuns } from '../support/failover-runs.ts';
 
 const PLANNED_SECONDS = PLANNED_FAILOVER_MINUTES * 60;

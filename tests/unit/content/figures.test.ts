@@ -1,8 +1,8 @@
 import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import de from '../../../content/i18n/figures.de.json' with { type: 'json' };
-import en from '../../../content/i18n/figures.en.json' with { type: 'json' };
-import { fillPlaceholders } from '../../../src/i18n/placeholders.ts';
+import de from '#content/i18n/figures.de.json' with { type: 'json' };
+import en from '#content/i18n/figures.en.json' with { type: 'json' };
+import { fillPlaceholders } from '#i18n/placeholders.ts';
 
 /** The line drawings. Pictures of the cast and small figures have other frames. */
 const drawings = globSync('src/site/figures/*.astro').filter((file) =>

@@ -2,13 +2,13 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { viewOf } from '../../../src/course/how-to/incident.ts';
-import { withValues } from '../../../src/course/how-to/incident-changes.ts';
-import { probesOf } from '../../../src/course/how-to/outline.ts';
-import { guideState } from '../../../src/course/how-to/state.ts';
-import { decidingLines } from '../../../src/site/how-to/excerpt.ts';
-import { loadGuide } from '../../../src/site/how-to/files.ts';
-import { playedCommands } from '../../../src/site/how-to/play-guide.ts';
+import { viewOf } from '#course/how-to/incident.ts';
+import { withValues } from '#course/how-to/incident-changes.ts';
+import { probesOf } from '#course/how-to/outline.ts';
+import { guideState } from '#course/how-to/state.ts';
+import { decidingLines } from '#site/how-to/excerpt.ts';
+import { loadGuide } from '#site/how-to/files.ts';
+import { playedCommands } from '#site/how-to/play-guide.ts';
 
 const PHONE_COLUMNS = 38;
 

@@ -1,11 +1,11 @@
 /** What the guides, the cheat sheet and the nested lab may do with a value that the reader has typed. */
 import { globSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import sheet from '../../../content/cheat-sheet.json' with { type: 'json' };
-import nestedNames from '../../../content/nested-lab.json' with { type: 'json' };
-import { fillCommand, placeholdersIn } from '../../../src/course/how-to/fill-command.ts';
-import { loadGuide, templatesOf } from '../../../src/site/how-to/files.ts';
-import { guideIds } from '../../../tools/exercise/matrix.ts';
+import sheet from '#content/cheat-sheet.json' with { type: 'json' };
+import nestedNames from '#content/nested-lab.json' with { type: 'json' };
+import { fillCommand, placeholdersIn } from '#course/how-to/fill-command.ts';
+import { loadGuide, templatesOf } from '#site/how-to/files.ts';
+import { guideIds } from '#tools/exercise/matrix.ts';
 
 interface Page {
   readonly id: string;

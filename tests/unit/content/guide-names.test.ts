@@ -2,11 +2,11 @@
 import { globSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { placeholdersIn } from '../../../src/course/how-to/fill-command.ts';
-import { CT_EXAMPLES } from '../../../src/course/how-to/names.ts';
-import { readName, readNames, withPrefixLength } from '../../../src/course/how-to/read-names.ts';
-import { valuesOf } from '../../../src/course/how-to/template.ts';
-import { GUIDES_FOLDER, loadGuide, readOutcomes, templatesOf } from '../../../src/site/how-to/files.ts';
+import { placeholdersIn } from '#course/how-to/fill-command.ts';
+import { CT_EXAMPLES } from '#course/how-to/names.ts';
+import { readName, readNames, withPrefixLength } from '#course/how-to/read-names.ts';
+import { valuesOf } from '#course/how-to/template.ts';
+import { GUIDES_FOLDER, loadGuide, readOutcomes, templatesOf } from '#site/how-to/files.ts';
 
 const GUIDES = globSync('*/exercise.yaml', { cwd: GUIDES_FOLDER }).map(dirname);
 

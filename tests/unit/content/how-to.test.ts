@@ -1,14 +1,14 @@
 import { globSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { probesOf } from '../../../src/course/how-to/outline.ts';
-import { guideOf } from '../../../src/site/exercises/catalog.ts';
-import { CATALOG } from '../../../src/site/exercises/index.ts';
-import { groupRuns } from '../../../src/site/how-to/applies-to.ts';
-import { excerpt } from '../../../src/site/how-to/excerpt.ts';
-import { loadGuide, runContext, templatesOf } from '../../../src/site/how-to/files.ts';
-import { playedCommands } from '../../../src/site/how-to/play-guide.ts';
-import { lintGuide } from '../../../tools/exercise/lint-guide.ts';
+import { probesOf } from '#course/how-to/outline.ts';
+import { guideOf } from '#site/exercises/catalog.ts';
+import { CATALOG } from '#site/exercises/index.ts';
+import { groupRuns } from '#site/how-to/applies-to.ts';
+import { excerpt } from '#site/how-to/excerpt.ts';
+import { loadGuide, runContext, templatesOf } from '#site/how-to/files.ts';
+import { playedCommands } from '#site/how-to/play-guide.ts';
+import { lintGuide } from '#tools/exercise/lint-guide.ts';
 
 const SECTIONS = {
   de: /^(Symptom|Wann Sie das brauchen),Prüfen,Schritte,Kontrollieren,Was Sie nicht tun sollten(,|$)/,

@@ -1,8 +1,8 @@
 import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { COURSE, lessonSlug } from '../../../src/site/course/course-map.ts';
-import { isLessonLab } from '../../../src/site/exercises/catalog.ts';
-import { CATALOG } from '../../../src/site/exercises/index.ts';
+import { COURSE, lessonSlug } from '#site/course/course-map.ts';
+import { isLessonLab } from '#site/exercises/catalog.ts';
+import { CATALOG } from '#site/exercises/index.ts';
 
 /** Whether a lesson's source embeds the lab, as `<Lab>` or `<PaperLab>`. */
 const hasLab = (text: string | undefined, id: string) =>

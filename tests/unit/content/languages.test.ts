@@ -8,7 +8,7 @@ import {
   parsePage,
   readPage,
   slugsOf,
-} from '../../../tools/content/lesson-page.ts';
+} from '#tools/content/lesson-page.ts';
 
 /**
  * Attributes that determine a component's content. List attributes are compared by their string literals, ignoring

@@ -1,18 +1,14 @@
 /** Statements that several pages make must agree with the model and with the admin guide on each of them. */
 import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { capacityOf, effectiveBytes } from '../../../src/course/models/capacity-calculator/capacity.ts';
-import { planDisks } from '../../../src/course/models/cluster-planner/disks.ts';
-import {
-  ARC_BASE_GB,
-  installerArcGb,
-  planMemory,
-} from '../../../src/course/models/cluster-planner/memory.ts';
-import { ASSUMPTIONS } from '../../../src/course/models/cluster-planner/needs.ts';
-import { FULL_PERCENT } from '../../../src/my-cluster/limits.ts';
-import { FILL_LIMIT_PERCENT } from '../../../src/my-cluster/risks/remedies/plan.ts';
-import { workedValue } from '../../../src/site/figures/worked/worked-values.ts';
-import { QUESTION_DESIGN } from '../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
+import { capacityOf, effectiveBytes } from '#course/models/capacity-calculator/capacity.ts';
+import { planDisks } from '#course/models/cluster-planner/disks.ts';
+import { ARC_BASE_GB, installerArcGb, planMemory } from '#course/models/cluster-planner/memory.ts';
+import { ASSUMPTIONS } from '#course/models/cluster-planner/needs.ts';
+import { FULL_PERCENT } from '#my-cluster/limits.ts';
+import { FILL_LIMIT_PERCENT } from '#my-cluster/risks/remedies/plan.ts';
+import { workedValue } from '#site/figures/worked/worked-values.ts';
+import { QUESTION_DESIGN } from '#widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
 import { play } from '../shell/damage/play.ts';
 
 const TEXTS = globSync(['content/docs/**/*.mdx', 'labs/*/{de,en}.yaml']).map((path) => ({

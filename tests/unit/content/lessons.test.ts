@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { mdxToJs } from 'satteri';
 import { describe, expect, it } from 'vitest';
-import { lessonComponents, withImports } from '../../../src/site/build/lesson-imports.ts';
-import { slidesIn } from '../../../src/site/build/slides.ts';
-import { withoutSlides } from '../../../src/site/build/strip-slides.ts';
-import { COURSE, findLesson, lessonSlug } from '../../../src/site/course/course-map.ts';
-import { COURSE_FILE, parseCourse } from '../../../src/site/course/course-schema.ts';
-import { lessonOf } from '../../../src/site/course/lesson-schema.ts';
-import { questionOf } from '../../../src/site/quizzes/bank.ts';
-import { playSession } from '../../../src/site/sessions/play-session.ts';
+import { lessonComponents, withImports } from '#site/build/lesson-imports.ts';
+import { slidesIn } from '#site/build/slides.ts';
+import { withoutSlides } from '#site/build/strip-slides.ts';
+import { COURSE, findLesson, lessonSlug } from '#site/course/course-map.ts';
+import { COURSE_FILE, parseCourse } from '#site/course/course-schema.ts';
+import { lessonOf } from '#site/course/lesson-schema.ts';
+import { questionOf } from '#site/quizzes/bank.ts';
+import { playSession } from '#site/sessions/play-session.ts';
 import {
   elementsOf,
   isComponent,
@@ -22,8 +22,8 @@ import {
   slugsOf,
   textOf,
   wordCount,
-} from '../../../tools/content/lesson-page.ts';
-import { lengthProblems, lessonLengths } from '../../../tools/content/lesson-words.ts';
+} from '#tools/content/lesson-page.ts';
+import { lengthProblems, lessonLengths } from '#tools/content/lesson-words.ts';
 import { componentSource } from '../support/component-source.ts';
 import { docExample } from '../support/doc-examples.ts';
 

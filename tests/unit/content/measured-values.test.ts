@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { measuredValues } from '../../../src/site/figures/worked/measured-values.ts';
-import { secondsOf } from '../../../tools/conformance/ceph/recording.ts';
+import { measuredValues } from '#site/figures/worked/measured-values.ts';
+import { secondsOf } from '#tools/conformance/ceph/recording.ts';
 
 const recording = (path: string): string => readFileSync(`tests/recordings/${path}`, 'utf8');
 const figure = (name: keyof typeof measuredValues): number => measuredValues[name].value;

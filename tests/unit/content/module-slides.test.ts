@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { chosenSlides, totalSeconds } from '../../../src/presenter/slides.ts';
-import { deckLengths, slideSources } from '../../../src/site/build/slides.ts';
-import { COURSE, lessonSlug } from '../../../src/site/course/course-map.ts';
-import { closingSlides, openingSlides, readOverview } from '../../../src/site/presenter/module-slides.ts';
-import { plannedSlide } from '../../../src/site/presenter/planned-slide.ts';
-import { nodesOf, parsePage, readPage, textOf } from '../../../tools/content/lesson-page.ts';
-import { isOnTime, rehearsedModuleSlides, rehearsedSlides } from '../../../tools/content/rehearsal.ts';
+import { chosenSlides, totalSeconds } from '#presenter/slides.ts';
+import { deckLengths, slideSources } from '#site/build/slides.ts';
+import { COURSE, lessonSlug } from '#site/course/course-map.ts';
+import { closingSlides, openingSlides, readOverview } from '#site/presenter/module-slides.ts';
+import { plannedSlide } from '#site/presenter/planned-slide.ts';
+import { nodesOf, parsePage, readPage, textOf } from '#tools/content/lesson-page.ts';
+import { isOnTime, rehearsedModuleSlides, rehearsedSlides } from '#tools/content/rehearsal.ts';
 
 const lengths = deckLengths();
 

@@ -4,9 +4,9 @@ import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import names from '../../../content/nested-lab.json' with { type: 'json' };
-import { fillCommand, placeholdersIn } from '../../../src/course/how-to/fill-command.ts';
-import { presets } from '../../../src/simulator/scenarios/presets.ts';
+import names from '#content/nested-lab.json' with { type: 'json' };
+import { fillCommand, placeholdersIn } from '#course/how-to/fill-command.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
 import { HaCluster } from './dangerous-commands/cluster.ts';
 
 const FOLDER = 'content/nested-lab/';

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { checkBank, variantOf } from '../../../src/course/quiz/bank.ts';
-import { localQuestion } from '../../../src/course/quiz/local-question.ts';
-import { COURSE, LESSONS } from '../../../src/site/course/course-map.ts';
-import { readQuiz } from '../../../src/site/quizzes/quiz-files.ts';
-import { nodesOf, readPage, textOf } from '../../../tools/content/lesson-page.ts';
+import { checkBank, variantOf } from '#course/quiz/bank.ts';
+import { localQuestion } from '#course/quiz/local-question.ts';
+import { COURSE, LESSONS } from '#site/course/course-map.ts';
+import { readQuiz } from '#site/quizzes/quiz-files.ts';
+import { nodesOf, readPage, textOf } from '#tools/content/lesson-page.ts';
 import { docExample } from '../support/doc-examples.ts';
 
 it.each(['de', 'en'] as const)('the question in the manual can be asked (%s)', (lang) => {

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { fingerprintOf } from '../../../src/course/base/fingerprint.ts';
-import { localBank, retiredBank } from '../../../src/site/quizzes/bank.ts';
-import { builtPictureQuestion } from '../../../src/site/quizzes/pictures.ts';
+import { fingerprintOf } from '#course/base/fingerprint.ts';
+import { localBank, retiredBank } from '#site/quizzes/bank.ts';
+import { builtPictureQuestion } from '#site/quizzes/pictures.ts';
 
 /** The parts of a question that a stored position or number refers to. Explanations may change freely. */
 function meaning(question) {

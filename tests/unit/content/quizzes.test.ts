@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { drawQuiz, MODULE_QUIZ_SIZE } from '../../../src/course/quiz/draw.ts';
-import { grade, isRightAnswer } from '../../../src/course/quiz/grade.ts';
-import { idOfKey } from '../../../src/course/quiz/key.ts';
-import { byKey, instantiate } from '../../../src/course/quiz/local-bank.ts';
-import { rightAnswer } from '../../../src/course/quiz/right-answer.ts';
-import { topics } from '../../../src/course/quiz/tags.ts';
-import { TEMPLATES } from '../../../src/course/quiz/templates/index.ts';
-import { COURSE } from '../../../src/site/course/course-map.ts';
-import { BANK, localBank, QUESTIONS_IN_LESSONS, retiredBank } from '../../../src/site/quizzes/bank.ts';
-import { checkQuizFiles, readQuiz } from '../../../src/site/quizzes/quiz-files.ts';
-import { bankProblems } from '../../../tools/content/quiz-rules.ts';
+import { drawQuiz, MODULE_QUIZ_SIZE } from '#course/quiz/draw.ts';
+import { grade, isRightAnswer } from '#course/quiz/grade.ts';
+import { idOfKey } from '#course/quiz/key.ts';
+import { byKey, instantiate } from '#course/quiz/local-bank.ts';
+import { rightAnswer } from '#course/quiz/right-answer.ts';
+import { topics } from '#course/quiz/tags.ts';
+import { TEMPLATES } from '#course/quiz/templates/index.ts';
+import { COURSE } from '#site/course/course-map.ts';
+import { BANK, localBank, QUESTIONS_IN_LESSONS, retiredBank } from '#site/quizzes/bank.ts';
+import { checkQuizFiles, readQuiz } from '#site/quizzes/quiz-files.ts';
+import { bankProblems } from '#tools/content/quiz-rules.ts';
 import { testSeeds } from '../../seed.ts';
 
 const BANKS = { de: localBank('de'), en: localBank('en') };

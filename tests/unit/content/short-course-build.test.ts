@@ -1,11 +1,11 @@
 /** Builds the dual node with the commands of the core lessons, leaves every other setting alone, and fails a node. */
 import { describe, expect, it } from 'vitest';
-import { parseScriptLine, playLine } from '../../../src/course/script/play.ts';
-import { LANGUAGES } from '../../../src/i18n/language.ts';
-import { startSimulation } from '../../../src/shell/simulation.ts';
-import { answeredSpans } from '../../../src/simulator/guests/client-reach.ts';
-import { findLesson } from '../../../src/site/course/course-map.ts';
-import { elementsOf, lessonSlugs, literalsIn, readPage } from '../../../tools/content/lesson-page.ts';
+import { parseScriptLine, playLine } from '#course/script/play.ts';
+import { LANGUAGES } from '#i18n/language.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import { answeredSpans } from '#simulator/guests/client-reach.ts';
+import { findLesson } from '#site/course/course-map.ts';
+import { elementsOf, lessonSlugs, literalsIn, readPage } from '#tools/content/lesson-page.ts';
 import { play } from '../shell/damage/play.ts';
 
 /** The core also shows commands that only read, or that demonstrate a mistake. */

@@ -1,12 +1,12 @@
 /** The core lessons, read in order and without opening a fold. */
 
 import { describe, expect, it } from 'vitest';
-import { localQuestion } from '../../../src/course/quiz/local-question.ts';
-import { LANGUAGES } from '../../../src/i18n/language.ts';
-import { findLesson } from '../../../src/site/course/course-map.ts';
-import { GLOSSARY } from '../../../src/site/glossary/catalogue.ts';
-import { questionOf } from '../../../src/site/quizzes/bank.ts';
-import { builtPictureQuestion, pictureEntries } from '../../../src/site/quizzes/pictures.ts';
+import { localQuestion } from '#course/quiz/local-question.ts';
+import { LANGUAGES } from '#i18n/language.ts';
+import { findLesson } from '#site/course/course-map.ts';
+import { GLOSSARY } from '#site/glossary/catalogue.ts';
+import { questionOf } from '#site/quizzes/bank.ts';
+import { builtPictureQuestion, pictureEntries } from '#site/quizzes/pictures.ts';
 import {
   elementsOf,
   lessonSlugs,
@@ -15,8 +15,8 @@ import {
   readPage,
   stringsIn,
   textOf,
-} from '../../../tools/content/lesson-page.ts';
-import { termOrderProblems, unfoldedBlocks } from '../../../tools/content/term-order.ts';
+} from '#tools/content/lesson-page.ts';
+import { termOrderProblems, unfoldedBlocks } from '#tools/content/term-order.ts';
 import { figureOf, figureView } from '../support/figure-views.tsx';
 import { htmlIn } from '../support/language.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { LESSONS } from '../../../src/site/course/course-map.ts';
+import { LESSONS } from '#site/course/course-map.ts';
 import {
   isOnTime,
   type RehearsedSlide,
@@ -7,7 +7,7 @@ import {
   rehearsedSlides,
   shortTalk,
   talkTime,
-} from '../../../tools/content/rehearsal.ts';
+} from '#tools/content/rehearsal.ts';
 
 /** Each slide’s number is also its position in the deck. */
 const TALK = Array.from({ length: 16 }, (_, index) => String(index + 1));

@@ -2,7 +2,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { LANGUAGES, languageFolder } from '../../../src/i18n/language.ts';
+import { LANGUAGES, languageFolder } from '#i18n/language.ts';
 
 /** Where the interface names each tool, as `area:key` of `content/i18n`. */
 const TOOLS = {

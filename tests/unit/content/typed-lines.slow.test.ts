@@ -3,11 +3,11 @@
  * lesson.
  */
 import { describe, expect, it } from 'vitest';
-import { parseScriptLine, playLine } from '../../../src/course/script/play.ts';
-import { DUAL_NODE } from '../../../src/course/start/presets.ts';
-import { simulationOf } from '../../../src/course/start/simulation.ts';
-import { isDemoStage, linesUntil } from '../../../src/site/sessions/demo-stages.ts';
-import { elementsOf, literalsIn, readPage, slugsOf } from '../../../tools/content/lesson-page.ts';
+import { parseScriptLine, playLine } from '#course/script/play.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { isDemoStage, linesUntil } from '#site/sessions/demo-stages.ts';
+import { elementsOf, literalsIn, readPage, slugsOf } from '#tools/content/lesson-page.ts';
 
 /** Lines that end with an error code, and why lessons show them. */
 const REFUSED: Readonly<Record<string, string>> = {};

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { parsePage, readPage, slugsOf } from '../../../tools/content/lesson-page.ts';
-import { hardCodedNumbers, suspiciousNumbers } from '../../../tools/content/typed-numbers.ts';
-import { allowedHardCodedNumbers } from '../../../tools/content/typed-numbers-table.ts';
+import { parsePage, readPage, slugsOf } from '#tools/content/lesson-page.ts';
+import { hardCodedNumbers, suspiciousNumbers } from '#tools/content/typed-numbers.ts';
+import { allowedHardCodedNumbers } from '#tools/content/typed-numbers-table.ts';
 
 const found = (source: string) => suspiciousNumbers(parsePage('de', 'probe/probe', source));
 

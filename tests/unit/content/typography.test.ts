@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { dataTexts, stringsOfLanguage } from '../../../tools/content/data-texts.ts';
-import { allTextOnPage, readPage, slugsOf } from '../../../tools/content/lesson-page.ts';
-import { fillerIn, typographyErrors } from '../../../tools/content/typography.ts';
+import { dataTexts, stringsOfLanguage } from '#tools/content/data-texts.ts';
+import { allTextOnPage, readPage, slugsOf } from '#tools/content/lesson-page.ts';
+import { fillerIn, typographyErrors } from '#tools/content/typography.ts';
 
 describe('typography of the lessons', () => {
   for (const lang of ['de', 'en'] as const)

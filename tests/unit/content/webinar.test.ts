@@ -1,32 +1,32 @@
 import lists from 'virtual:exercise-demo-lists';
 import { describe, expect, it } from 'vitest';
-import { chosenIndexes, planOfDeck, stepsToPlay } from '../../../src/course/demo/plan.ts';
-import { DemoPlayer } from '../../../src/course/demo/player.ts';
-import { measurePowerCut } from '../../../src/course/exercise/facts/power-cut.ts';
-import { simulationTarget } from '../../../src/course/script/target.ts';
-import { DEFAULT_SEED } from '../../../src/course/start/start.ts';
-import { minuteClockText } from '../../../src/i18n/duration.ts';
-import { chosenSlides, linkedSlide, totalSeconds, WEBINAR_SLIDES } from '../../../src/presenter/slides.ts';
-import { startSimulation } from '../../../src/shell/simulation.ts';
-import { deckLengths, slideSources, webinarSources } from '../../../src/site/build/slides.ts';
-import { COURSE } from '../../../src/site/course/course-map.ts';
-import { loadExercise } from '../../../src/site/exercises/index.ts';
-import { stateOf } from '../../../src/site/figures/live/Stills.tsx';
-import { HA_TIMEOUTS } from '../../../src/site/figures/worked/failover-plan.ts';
-import { plannedSlide } from '../../../src/site/presenter/planned-slide.ts';
-import { readQuestions } from '../../../src/site/presenter/question-file.ts';
-import { demoPowerCut } from '../../../src/site/worlds/bet-rows.ts';
-import { measuredFailover } from '../../../src/widgets/figures/failover/phases.tsx';
-import { downtimeAnswers } from '../../../src/widgets/study/bet/downtime-ranges.ts';
-import { openSessions } from '../../../src/widgets/workbench/scene/cluster-scene.ts';
-import { lessonSlugs } from '../../../tools/content/lesson-page.ts';
+import { chosenIndexes, planOfDeck, stepsToPlay } from '#course/demo/plan.ts';
+import { DemoPlayer } from '#course/demo/player.ts';
+import { measurePowerCut } from '#course/exercise/facts/power-cut.ts';
+import { simulationTarget } from '#course/script/target.ts';
+import { DEFAULT_SEED } from '#course/start/start.ts';
+import { minuteClockText } from '#i18n/duration.ts';
+import { chosenSlides, linkedSlide, totalSeconds, WEBINAR_SLIDES } from '#presenter/slides.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import { deckLengths, slideSources, webinarSources } from '#site/build/slides.ts';
+import { COURSE } from '#site/course/course-map.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { stateOf } from '#site/figures/live/Stills.tsx';
+import { HA_TIMEOUTS } from '#site/figures/worked/failover-plan.ts';
+import { plannedSlide } from '#site/presenter/planned-slide.ts';
+import { readQuestions } from '#site/presenter/question-file.ts';
+import { demoPowerCut } from '#site/worlds/bet-rows.ts';
+import { lessonSlugs } from '#tools/content/lesson-page.ts';
 import {
   audienceWaits,
   isOnTime,
   rehearsalReport,
   rehearsedWebinar,
   webinarDemo,
-} from '../../../tools/content/rehearsal.ts';
+} from '#tools/content/rehearsal.ts';
+import { measuredFailover } from '#widgets/figures/failover/phases.tsx';
+import { downtimeAnswers } from '#widgets/study/bet/downtime-ranges.ts';
+import { openSessions } from '#widgets/workbench/scene/cluster-scene.ts';
 import { figureOf } from '../support/figure-views.tsx';
 import { frameOf, textsIn } from '../widgets/figures/frames.ts';
 import { FAILOVER_FIGURES, SPOILERS } from './spoilers.ts';

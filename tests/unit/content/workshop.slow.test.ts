@@ -1,16 +1,16 @@
 import lists from 'virtual:exercise-demo-lists';
 import { describe, expect, it } from 'vitest';
-import { planOfDeck } from '../../../src/course/demo/plan.ts';
-import { INCIDENT_MINUTES } from '../../../src/course/exam/blueprint.ts';
-import { labMinutes } from '../../../src/course/exercise/minutes.ts';
-import { slidesOfParts, slidesWithWebinarTimes, totalSeconds } from '../../../src/presenter/slides.ts';
-import { deckLengths, slideSources } from '../../../src/site/build/slides.ts';
-import { plannedSlide } from '../../../src/site/presenter/planned-slide.ts';
-import { workshopParts } from '../../../src/site/workshop/deck.ts';
-import { hasSheet, taskNumber, workshopSlots, workshopTasks } from '../../../src/site/workshop/plan.ts';
-import { playedSteps } from '../../../src/site/workshop/played-steps.ts';
-import { scriptSteps } from '../../../src/site/workshop/script-steps.ts';
-import { checkTimetableSlides } from '../../../src/site/workshop/timetable.ts';
+import { planOfDeck } from '#course/demo/plan.ts';
+import { INCIDENT_MINUTES } from '#course/exam/blueprint.ts';
+import { labMinutes } from '#course/exercise/minutes.ts';
+import { slidesOfParts, slidesWithWebinarTimes, totalSeconds } from '#presenter/slides.ts';
+import { deckLengths, slideSources } from '#site/build/slides.ts';
+import { plannedSlide } from '#site/presenter/planned-slide.ts';
+import { workshopParts } from '#site/workshop/deck.ts';
+import { hasSheet, taskNumber, workshopSlots, workshopTasks } from '#site/workshop/plan.ts';
+import { playedSteps } from '#site/workshop/played-steps.ts';
+import { scriptSteps } from '#site/workshop/script-steps.ts';
+import { checkTimetableSlides } from '#site/workshop/timetable.ts';
 import { FAILOVER_FIGURES, SPOILERS } from './spoilers.ts';
 
 const planned = slideSources('en').map(plannedSlide);

@@ -1,11 +1,5 @@
 import { expect, it } from 'vitest';
-import {
-  clockText,
-  durationText,
-  minuteClockText,
-  secondsText,
-  spanText,
-} from '../../../src/i18n/duration.ts';
+import { clockText, durationText, minuteClockText, secondsText, spanText } from '#i18n/duration.ts';
 
 it.each([
   [0, '00:00'],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fillPlaceholders, fillShellText } from '../../../src/i18n/placeholders.ts';
+import { fillPlaceholders, fillShellText } from '#i18n/placeholders.ts';
 
 describe.each([fillPlaceholders, fillShellText])('%o', (fill) => {
   it.each([

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { LANGUAGES, LOCALES } from '../../../src/i18n/language.ts';
-import { formatList } from '../../../src/i18n/list.ts';
-import { pluralCategory } from '../../../src/i18n/plural.ts';
+import { LANGUAGES, LOCALES } from '#i18n/language.ts';
+import { formatList } from '#i18n/list.ts';
+import { pluralCategory } from '#i18n/plural.ts';
 
 describe.each(LANGUAGES)('the shortcuts around Intl in %s', (lang) => {
   it('give the same lists', () => {

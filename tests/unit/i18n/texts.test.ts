@@ -1,7 +1,7 @@
 import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { plural } from '../../../src/i18n/plural.ts';
-import { tableFor, textsFor } from '../../../src/i18n/texts.ts';
+import { plural } from '#i18n/plural.ts';
+import { tableFor, textsFor } from '#i18n/texts.ts';
 
 const FOLDER = new URL('../../../content/i18n/', import.meta.url);
 const areas = readdirSync(FOLDER)

@@ -1,10 +1,10 @@
 /** Tests commands that learners might type from a lab's text alone: alternative solutions count, near misses do not. */
 
 import { describe, expect, it } from 'vitest';
-import { playStep } from '../../../src/course/exercise/play.ts';
-import { parseScriptLine, playLine } from '../../../src/course/script/play.ts';
-import { loadSimulation } from '../../../src/course/start/simulation.ts';
-import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
+import { playStep } from '#course/exercise/play.ts';
+import { parseScriptLine, playLine } from '#course/script/play.ts';
+import { loadSimulation } from '#course/start/simulation.ts';
+import { loadExercise, loadSetup } from '#site/exercises/index.ts';
 
 /** Plays the solution up to a step, then `lines`. Returns the checks of that step that are not met. */
 async function missingAfter(

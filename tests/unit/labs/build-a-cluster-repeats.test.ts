@@ -1,15 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { isRepeat, labStatus, withLabEvent, withLabHelp } from '../../../src/course/exercise/credit.ts';
-import type { Exercise } from '../../../src/course/exercise/exercise.ts';
-import { lintExercise } from '../../../src/course/exercise/lint.ts';
-import {
-  EMPTY_PROGRESS,
-  type SavedProgress,
-  withEntry,
-} from '../../../src/course/progress/saved-progress.ts';
-import { LANGUAGES } from '../../../src/i18n/language.ts';
-import { CATALOG, loadExercise } from '../../../src/site/exercises/index.ts';
-import { revisionOf, revisionsOf } from '../../../src/site/exercises/revisions.ts';
+import { isRepeat, labStatus, withLabEvent, withLabHelp } from '#course/exercise/credit.ts';
+import type { Exercise } from '#course/exercise/exercise.ts';
+import { lintExercise } from '#course/exercise/lint.ts';
+import { EMPTY_PROGRESS, type SavedProgress, withEntry } from '#course/progress/saved-progress.ts';
+import { LANGUAGES } from '#i18n/language.ts';
+import { CATALOG, loadExercise } from '#site/exercises/index.ts';
+import { revisionOf, revisionsOf } from '#site/exercises/revisions.ts';
 
 const BUILD_A_CLUSTER = await loadExercise('first-hour');
 const LAB = await loadExercise('LAB-01');

@@ -1,6 +1,6 @@
 /** The incident of "Build a cluster", its usual mistakes and its measurement. */
 import { describe, expect, it } from 'vitest';
-import { measurePowerCut } from '../../../src/course/exercise/facts/power-cut.ts';
+import { measurePowerCut } from '#course/exercise/facts/power-cut.ts';
 import { type Learner, openLab } from './learner.ts';
 
 const stepOf = ({ controller, view }: Learner) => controller.lab.steps[view().stepIndex]?.id;

@@ -1,10 +1,10 @@
 /** The build guide's checks of the cables, and what "My cluster" says about the cluster that it leaves behind. */
 import { expect, it } from 'vitest';
-import { runFrom } from '../../../src/course/judge/baseline.ts';
-import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
-import { checkReachability } from '../../../src/shell/programs/network/reach.ts';
-import { loadGuide } from '../../../src/site/how-to/files.ts';
-import { playVariant } from '../../../tools/exercise/matrix.ts';
+import { runFrom } from '#course/judge/baseline.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
+import { checkReachability } from '#shell/programs/network/reach.ts';
+import { loadGuide } from '#site/how-to/files.ts';
+import { playVariant } from '#tools/exercise/matrix.ts';
 import { collect } from '../my-cluster/lab-check/builds.ts';
 import { clusterOf, rowsOf } from '../my-cluster/support.ts';
 

@@ -1,7 +1,7 @@
 /** Tests the help in Click mode when the learner deviates from the solution. */
 import { describe, expect, it } from 'vitest';
-import { tabOf } from '../../../src/course/web-interface/browser.ts';
-import { loadExercise } from '../../../src/site/exercises/index.ts';
+import { tabOf } from '#course/web-interface/browser.ts';
+import { loadExercise } from '#site/exercises/index.ts';
 import { openClickLab } from './click-learner.ts';
 
 const CREATE = { host: 'PMX1', resource: 'datacenter', page: 'cluster', action: 'cluster.create' } as const;

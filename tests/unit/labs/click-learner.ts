@@ -3,18 +3,18 @@
  * where" instructions.
  */
 import { expect } from 'vitest';
-import type { LabEvent } from '../../../src/course/exercise/credit.ts';
-import type { Exercise } from '../../../src/course/exercise/exercise.ts';
-import type { Click } from '../../../src/course/web-interface/action.ts';
-import { controlOf, type Gesture } from '../../../src/course/web-interface/browser.ts';
-import { makeGesture } from '../../../src/course/web-interface/make-gesture.ts';
-import { nextGesture } from '../../../src/course/web-interface/next-gesture.ts';
-import { withResponses } from '../../../src/course/web-interface/press.ts';
-import { ClickTracker } from '../../../src/widgets/activities/lab/click/click-tracker.ts';
-import { faultControl, WAIT_CONTROL } from '../../../src/widgets/activities/lab/controls.ts';
-import { browserOf } from '../../../src/widgets/workbench/browser.ts';
-import { TICK_MS } from '../../../src/widgets/workbench/scene/page-clock.ts';
-import { clickTargetOf } from '../../../src/widgets/workbench/web-interface/click-target.ts';
+import type { LabEvent } from '#course/exercise/credit.ts';
+import type { Exercise } from '#course/exercise/exercise.ts';
+import type { Click } from '#course/web-interface/action.ts';
+import { controlOf, type Gesture } from '#course/web-interface/browser.ts';
+import { makeGesture } from '#course/web-interface/make-gesture.ts';
+import { nextGesture } from '#course/web-interface/next-gesture.ts';
+import { withResponses } from '#course/web-interface/press.ts';
+import { ClickTracker } from '#widgets/activities/lab/click/click-tracker.ts';
+import { faultControl, WAIT_CONTROL } from '#widgets/activities/lab/controls.ts';
+import { browserOf } from '#widgets/workbench/browser.ts';
+import { TICK_MS } from '#widgets/workbench/scene/page-clock.ts';
+import { clickTargetOf } from '#widgets/workbench/web-interface/click-target.ts';
 import { openLab } from './learner.ts';
 
 const TICKS_MAX = 20_000;

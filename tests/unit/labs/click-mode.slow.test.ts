@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { labStatus, withLabEvent } from '../../../src/course/exercise/credit.ts';
-import { EMPTY_PROGRESS } from '../../../src/course/progress/saved-progress.ts';
-import { tabOf } from '../../../src/course/web-interface/browser.ts';
-import { hintsOf } from '../../../src/widgets/activities/lab/click/ClickMode.tsx';
+import { labStatus, withLabEvent } from '#course/exercise/credit.ts';
+import { EMPTY_PROGRESS } from '#course/progress/saved-progress.ts';
+import { tabOf } from '#course/web-interface/browser.ts';
+import { hintsOf } from '#widgets/activities/lab/click/ClickMode.tsx';
 import { openClickLab } from './click-learner.ts';
 
 const CLUSTER = { host: 'PMX1', resource: 'datacenter', page: 'cluster', action: 'cluster.create' } as const;

@@ -3,16 +3,16 @@
  * releases need the Shell, and why, so that none of them loses a click path unnoticed.
  */
 import { describe, expect, it } from 'vitest';
-import type { Exercise, Step } from '../../../src/course/exercise/exercise.ts';
-import { labName } from '../../../src/course/exercise/lab-name.ts';
-import { DEMO_ID, playStep } from '../../../src/course/exercise/play.ts';
-import { stepPath } from '../../../src/course/exercise/step-path.ts';
-import { loadSimulation } from '../../../src/course/start/simulation.ts';
-import { ACTIONS } from '../../../src/course/web-interface/actions/index.ts';
-import { clickPath } from '../../../src/course/web-interface/path.ts';
-import { specOf } from '../../../src/shell/simulation.ts';
-import { supportsEveryRelease } from '../../../src/simulator/scenarios/releases.ts';
-import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
+import type { Exercise, Step } from '#course/exercise/exercise.ts';
+import { labName } from '#course/exercise/lab-name.ts';
+import { DEMO_ID, playStep } from '#course/exercise/play.ts';
+import { stepPath } from '#course/exercise/step-path.ts';
+import { loadSimulation } from '#course/start/simulation.ts';
+import { ACTIONS } from '#course/web-interface/actions/index.ts';
+import { clickPath } from '#course/web-interface/path.ts';
+import { specOf } from '#shell/simulation.ts';
+import { supportsEveryRelease } from '#simulator/scenarios/releases.ts';
+import { loadExercise, loadSetup } from '#site/exercises/index.ts';
 import { releasedEntries } from '../../released/samples.ts';
 import { clusterLabs } from './all-labs.ts';
 import { clickStep } from './click-step.ts';

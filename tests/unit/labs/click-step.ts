@@ -1,24 +1,24 @@
 /** Plays a step by its click path, and checks each gesture against what the web interface shows at that moment. */
 import { expect } from 'vitest';
-import type { Step } from '../../../src/course/exercise/exercise.ts';
-import { playSetup } from '../../../src/course/exercise/play.ts';
-import { stepPath } from '../../../src/course/exercise/step-path.ts';
-import { describeFailure, timeToPass } from '../../../src/course/script/run.ts';
-import { contextOf, isAtLeast } from '../../../src/course/web-interface/action.ts';
-import { findAction } from '../../../src/course/web-interface/actions/index.ts';
-import { type Gesture, NEW_BROWSER, tabOf } from '../../../src/course/web-interface/browser.ts';
-import { isEditable } from '../../../src/course/web-interface/form.ts';
-import type { ClickTarget } from '../../../src/course/web-interface/make-gesture.ts';
-import { kindOf, MENUS } from '../../../src/course/web-interface/menus.ts';
-import type { ClickPathMove } from '../../../src/course/web-interface/path.ts';
-import { readDialog } from '../../../src/course/web-interface/press.ts';
-import { runClicks } from '../../../src/course/web-interface/run.ts';
-import { latestRequest, requestError } from '../../../src/shell/requests.ts';
-import type { ShellWorld } from '../../../src/shell/types.ts';
-import type { Simulation } from '../../../src/simulator/kernel/simulation.ts';
-import { describeMove } from '../../../src/widgets/workbench/click-path/describe.ts';
-import { AREAS } from '../../../src/widgets/workbench/web-interface/panels/index.ts';
-import { clusterViewTexts } from '../../../src/widgets/workbench/web-interface/texts.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import { playSetup } from '#course/exercise/play.ts';
+import { stepPath } from '#course/exercise/step-path.ts';
+import { describeFailure, timeToPass } from '#course/script/run.ts';
+import { contextOf, isAtLeast } from '#course/web-interface/action.ts';
+import { findAction } from '#course/web-interface/actions/index.ts';
+import { type Gesture, NEW_BROWSER, tabOf } from '#course/web-interface/browser.ts';
+import { isEditable } from '#course/web-interface/form.ts';
+import type { ClickTarget } from '#course/web-interface/make-gesture.ts';
+import { kindOf, MENUS } from '#course/web-interface/menus.ts';
+import type { ClickPathMove } from '#course/web-interface/path.ts';
+import { readDialog } from '#course/web-interface/press.ts';
+import { runClicks } from '#course/web-interface/run.ts';
+import { latestRequest, requestError } from '#shell/requests.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
+import { describeMove } from '#widgets/workbench/click-path/describe.ts';
+import { AREAS } from '#widgets/workbench/web-interface/panels/index.ts';
+import { clusterViewTexts } from '#widgets/workbench/web-interface/texts.ts';
 
 const text = clusterViewTexts('en');
 

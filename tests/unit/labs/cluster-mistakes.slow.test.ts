@@ -1,12 +1,12 @@
 /** In the cluster and Ceph labs, a wrong action ticks no goal that it has not reached, and gets a response that helps. */
 import { describe, expect, it } from 'vitest';
-import { Attempt } from '../../../src/course/exercise/attempt.ts';
-import { runAtOnce } from '../../../src/course/script/run.ts';
-import { parseSolution } from '../../../src/course/script/script.ts';
-import { simulationTarget } from '../../../src/course/script/target.ts';
-import { loadSimulation } from '../../../src/course/start/simulation.ts';
-import type { Start } from '../../../src/course/start/start.ts';
-import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
+import { Attempt } from '#course/exercise/attempt.ts';
+import { runAtOnce } from '#course/script/run.ts';
+import { parseSolution } from '#course/script/script.ts';
+import { simulationTarget } from '#course/script/target.ts';
+import { loadSimulation } from '#course/start/simulation.ts';
+import type { Start } from '#course/start/start.ts';
+import { loadExercise, loadSetup } from '#site/exercises/index.ts';
 
 /** Solves the lab up to a step, or to its end. */
 async function openAt(id: string, stepId?: string, start?: Start) {

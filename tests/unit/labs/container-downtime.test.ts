@@ -1,10 +1,10 @@
 /** Wherever a learner reads the container's downtime in lab 1.2, the question accepts it. */
 import { expect, it } from 'vitest';
-import { grade } from '../../../src/course/quiz/grade.ts';
-import { loadExercise } from '../../../src/site/exercises/index.ts';
-import { wrongAnswerFeedback } from '../../../src/widgets/activities/lab/answer-feedback.ts';
-import { clusterView } from '../../../src/widgets/workbench/picture/model/index.ts';
-import { storyView } from '../../../src/widgets/workbench/timeline/story-view.ts';
+import { grade } from '#course/quiz/grade.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { wrongAnswerFeedback } from '#widgets/activities/lab/answer-feedback.ts';
+import { clusterView } from '#widgets/workbench/picture/model/index.ts';
+import { storyView } from '#widgets/workbench/timeline/story-view.ts';
 import { openLab } from './learner.ts';
 
 const learner = await openLab('L1.2');

@@ -1,12 +1,12 @@
 /** The matrix plays what follows a guide: reboots, and the return of the machines that it has left off. */
 import { describe, expect, it } from 'vitest';
-import { secondsSinceSync } from '../../../src/course/exercise/facts/cluster.ts';
-import { beginJourney, runMistaken, variantsOf } from '../../../src/course/how-to/run-variant.ts';
-import { guestConfig } from '../../../src/simulator/guests/config.ts';
-import { resourcesOf } from '../../../src/simulator/ha/live/resources.ts';
-import { loadGuide, runContext } from '../../../src/site/how-to/files.ts';
-import { endStateOf } from '../../../tools/exercise/end-state.ts';
-import { playMatrix, playVariant } from '../../../tools/exercise/matrix.ts';
+import { secondsSinceSync } from '#course/exercise/facts/cluster.ts';
+import { beginJourney, runMistaken, variantsOf } from '#course/how-to/run-variant.ts';
+import { guestConfig } from '#simulator/guests/config.ts';
+import { resourcesOf } from '#simulator/ha/live/resources.ts';
+import { loadGuide, runContext } from '#site/how-to/files.ts';
+import { endStateOf } from '#tools/exercise/end-state.ts';
+import { playMatrix, playVariant } from '#tools/exercise/matrix.ts';
 import { guideWith } from '../course/how-to/sample-guide.ts';
 
 const worldAfter = (id: string, setup: string) =>

@@ -1,6 +1,6 @@
 /** Up to 0.4.0, the simulator placed damage 512 KiB off, so the sample solution of LAB-03 counted 471 errors. */
 import { expect, it } from 'vitest';
-import { loadExercise } from '../../../src/widgets/workbench/exercises.ts';
+import { loadExercise } from '#widgets/workbench/exercises.ts';
 import { grade, labTask, recorder, statuses } from '../course/assignment/grading.ts';
 import { openLab } from './learner.ts';
 

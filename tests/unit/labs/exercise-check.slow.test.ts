@@ -1,7 +1,7 @@
 /** Plays every built-in exercise and ticket as `exercise check` does. */
 import { describe, expect, it } from 'vitest';
-import { checkExercise } from '../../../src/cli/exercise/check.ts';
-import { CATALOG } from '../../../src/site/exercises/index.ts';
+import { checkExercise } from '#cli/exercise/check.ts';
+import { CATALOG } from '#site/exercises/index.ts';
 import { LOADED_TICKETS } from './drills/play.ts';
 
 describe.each(CATALOG.filter(({ kind }) => kind !== 'drill'))('$id', ({ folder }) => {

@@ -1,10 +1,10 @@
 /** Shows that the matrix notices when a guide for an outage loses one of its safeguards. */
 import { describe, expect, it } from 'vitest';
-import { leadsOn } from '../../../src/course/how-to/guide.ts';
-import { probesOf } from '../../../src/course/how-to/outline.ts';
-import { runVariant } from '../../../src/course/how-to/run-variant.ts';
-import { loadGuide, runContext } from '../../../src/site/how-to/files.ts';
-import { guideIds, playMistakes, playVariant } from '../../../tools/exercise/matrix.ts';
+import { leadsOn } from '#course/how-to/guide.ts';
+import { probesOf } from '#course/how-to/outline.ts';
+import { runVariant } from '#course/how-to/run-variant.ts';
+import { loadGuide, runContext } from '#site/how-to/files.ts';
+import { guideIds, playMistakes, playVariant } from '#tools/exercise/matrix.ts';
 
 /** The guide without the elements of one kind that have this condition, step or key. */
 function without(id: string, safeguard: string) {

@@ -1,10 +1,10 @@
 /** Every lab can be finished with its buttons and the commands of each step's last hint, without touching the clock. */
 
 import { describe, expect, it } from 'vitest';
-import type { Step } from '../../../src/course/exercise/exercise.ts';
-import { isLrmActive } from '../../../src/course/exercise/facts/cluster.ts';
-import { type Command, commandsOf } from '../../../src/course/script/script.ts';
-import { loadExercise } from '../../../src/site/exercises/index.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import { isLrmActive } from '#course/exercise/facts/cluster.ts';
+import { type Command, commandsOf } from '#course/script/script.ts';
+import { loadExercise } from '#site/exercises/index.ts';
 import { expectGradedAsShown, recorder } from '../course/assignment/grading.ts';
 import { allLabs, clusterLabs as labs } from './all-labs.ts';
 import { type Learner, openLab } from './learner.ts';

@@ -1,17 +1,17 @@
 /** What the guide shows beside a task helps with that task, in every lab. */
 import { describe, expect, it } from 'vitest';
-import type { Step } from '../../../src/course/exercise/exercise.ts';
-import { findSlip, hostFor } from '../../../src/course/exercise/step-commands.ts';
-import { stepPath } from '../../../src/course/exercise/step-path.ts';
-import { parseFault } from '../../../src/course/script/directives.ts';
-import { commandsOf } from '../../../src/course/script/script.ts';
-import { simulationOf } from '../../../src/course/start/simulation.ts';
-import { isChange } from '../../../src/course/web-interface/open-moves.ts';
-import { loadExercise } from '../../../src/site/exercises/index.ts';
-import { stepButtons } from '../../../src/widgets/activities/lab/next-move.ts';
-import { cutOffNodes } from '../../../src/widgets/workbench/browser-view/SmallPicture.tsx';
-import { describePath } from '../../../src/widgets/workbench/click-path/describe.ts';
-import { clusterView } from '../../../src/widgets/workbench/picture/model/index.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import { findSlip, hostFor } from '#course/exercise/step-commands.ts';
+import { stepPath } from '#course/exercise/step-path.ts';
+import { parseFault } from '#course/script/directives.ts';
+import { commandsOf } from '#course/script/script.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { isChange } from '#course/web-interface/open-moves.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { stepButtons } from '#widgets/activities/lab/next-move.ts';
+import { cutOffNodes } from '#widgets/workbench/browser-view/SmallPicture.tsx';
+import { describePath } from '#widgets/workbench/click-path/describe.ts';
+import { clusterView } from '#widgets/workbench/picture/model/index.ts';
 import { clusterLabs } from './all-labs.ts';
 import { openLab } from './learner.ts';
 

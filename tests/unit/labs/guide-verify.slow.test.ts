@@ -1,8 +1,8 @@
 /** The shared final check finds each fault that would spoil a failover, and so does "My cluster", which it offers instead. */
 import { expect, it } from 'vitest';
-import { beginJourney } from '../../../src/course/how-to/run-variant.ts';
-import { loadGuide, runContext } from '../../../src/site/how-to/files.ts';
-import { playVariant } from '../../../tools/exercise/matrix.ts';
+import { beginJourney } from '#course/how-to/run-variant.ts';
+import { loadGuide, runContext } from '#site/how-to/files.ts';
+import { playVariant } from '#tools/exercise/matrix.ts';
 import { collect } from '../my-cluster/broken-clusters.ts';
 import { reportOf } from '../my-cluster/fields/sound-clusters.ts';
 import { NAS_START } from '../simulator/storage/nas-start.ts';

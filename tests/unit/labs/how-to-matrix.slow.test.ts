@@ -1,7 +1,7 @@
 /** Follows every guide's page on every cluster of the matrix. */
 import { describe, expect, it } from 'vitest';
-import { loadGuide, readOutcomes } from '../../../src/site/how-to/files.ts';
-import { guideIds, playMatrix, playMistakes, playVariant } from '../../../tools/exercise/matrix.ts';
+import { loadGuide, readOutcomes } from '#site/how-to/files.ts';
+import { guideIds, playMatrix, playMistakes, playVariant } from '#tools/exercise/matrix.ts';
 
 it.each(guideIds())(
   '%s reaches its goal or stops the reader, as its page says',

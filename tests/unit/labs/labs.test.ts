@@ -1,8 +1,8 @@
 /** Checks for every built-in exercise, in addition to those of `exercise check`. */
 import { describe, expect, it } from 'vitest';
-import { LANGUAGES } from '../../../src/i18n/language.ts';
-import { CATALOG } from '../../../src/site/exercises/index.ts';
-import { typographyErrors } from '../../../tools/content/typography.ts';
+import { LANGUAGES } from '#i18n/language.ts';
+import { CATALOG } from '#site/exercises/index.ts';
+import { typographyErrors } from '#tools/content/typography.ts';
 
 /** Returns every string in a tree as a [path, text] pair. */
 function leaves(value, path = '') {

@@ -1,16 +1,16 @@
 /** Test helper that runs a lab as its page does. Time passes only while the guide's clock runs. */
 
-import type { LabEvent } from '../../../src/course/exercise/credit.ts';
-import type { Exercise } from '../../../src/course/exercise/exercise.ts';
-import { resetSession } from '../../../src/course/script/reset-session.ts';
-import type { Command } from '../../../src/course/script/script.ts';
-import type { Fault } from '../../../src/simulator/hardware/types.ts';
-import { loadExercise } from '../../../src/site/exercises/index.ts';
-import { LabController } from '../../../src/widgets/activities/lab/lab-controller.ts';
-import type { Fields } from '../../../src/widgets/ui/frame/fragment.ts';
-import { TICK_MS } from '../../../src/widgets/workbench/scene/page-clock.ts';
-import { scriptTargetOf } from '../../../src/widgets/workbench/scene/script-target.ts';
-import { TerminalController } from '../../../src/widgets/workbench/terminal/terminal-controller.ts';
+import type { LabEvent } from '#course/exercise/credit.ts';
+import type { Exercise } from '#course/exercise/exercise.ts';
+import { resetSession } from '#course/script/reset-session.ts';
+import type { Command } from '#course/script/script.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { LabController } from '#widgets/activities/lab/lab-controller.ts';
+import type { Fields } from '#widgets/ui/frame/fragment.ts';
+import { TICK_MS } from '#widgets/workbench/scene/page-clock.ts';
+import { scriptTargetOf } from '#widgets/workbench/scene/script-target.ts';
+import { TerminalController } from '#widgets/workbench/terminal/terminal-controller.ts';
 import { openScene } from '../widgets/workbench/scene/open-scene.ts';
 
 export async function openLab(

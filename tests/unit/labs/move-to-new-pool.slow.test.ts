@@ -1,16 +1,16 @@
 /** Abandons "Move to a new pool" after each command that changes something, and looks for the guest's writes. */
 import { describe, expect, it, vi } from 'vitest';
-import { lossesOf } from '../../../src/course/exercise/facts/since-start.ts';
-import type { Guide } from '../../../src/course/how-to/guide.ts';
-import { isReadOnly } from '../../../src/course/how-to/read-only.ts';
-import { type Observer, Reader } from '../../../src/course/how-to/reader.ts';
-import { beginJourney } from '../../../src/course/how-to/run-variant.ts';
-import type { Variant } from '../../../src/course/how-to/schema.ts';
-import { parseScript, play, type Stage } from '../../../src/course/how-to/stage.ts';
-import { runFrom } from '../../../src/course/judge/baseline.ts';
-import { locateGuest } from '../../../src/simulator/guests/config.ts';
-import { isAnswering } from '../../../src/simulator/guests/heartbeat.ts';
-import { loadGuide, runContext } from '../../../src/site/how-to/files.ts';
+import { lossesOf } from '#course/exercise/facts/since-start.ts';
+import type { Guide } from '#course/how-to/guide.ts';
+import { isReadOnly } from '#course/how-to/read-only.ts';
+import { type Observer, Reader } from '#course/how-to/reader.ts';
+import { beginJourney } from '#course/how-to/run-variant.ts';
+import type { Variant } from '#course/how-to/schema.ts';
+import { parseScript, play, type Stage } from '#course/how-to/stage.ts';
+import { runFrom } from '#course/judge/baseline.ts';
+import { locateGuest } from '#simulator/guests/config.ts';
+import { isAnswering } from '#simulator/guests/heartbeat.ts';
+import { loadGuide, runContext } from '#site/how-to/files.ts';
 
 const ID = 'move-to-new-pool';
 const PAGE = loadGuide(ID);

@@ -1,10 +1,10 @@
 /** A lab is solvable with an older Proxmox VE unless it sets `needsNewest`. */
 import { describe, expect, it } from 'vitest';
-import { playStep } from '../../../src/course/exercise/play.ts';
-import { loadSimulation } from '../../../src/course/start/simulation.ts';
-import { specOf } from '../../../src/shell/simulation.ts';
-import { supportsEveryRelease } from '../../../src/simulator/scenarios/releases.ts';
-import { loadSetup } from '../../../src/site/exercises/index.ts';
+import { playStep } from '#course/exercise/play.ts';
+import { loadSimulation } from '#course/start/simulation.ts';
+import { specOf } from '#shell/simulation.ts';
+import { supportsEveryRelease } from '#simulator/scenarios/releases.ts';
+import { loadSetup } from '#site/exercises/index.ts';
 import { clusterLabs } from './all-labs.ts';
 
 async function isSolvable({ start, steps }, release) {

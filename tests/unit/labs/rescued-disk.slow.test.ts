@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { playStep } from '../../../src/course/exercise/play.ts';
-import { runAtOnce } from '../../../src/course/script/run.ts';
-import { parseSolution } from '../../../src/course/script/script.ts';
-import { loadSimulation } from '../../../src/course/start/simulation.ts';
-import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
+import { playStep } from '#course/exercise/play.ts';
+import { runAtOnce } from '#course/script/run.ts';
+import { parseSolution } from '#course/script/script.ts';
+import { loadSimulation } from '#course/start/simulation.ts';
+import { loadExercise, loadSetup } from '#site/exercises/index.ts';
 
 it('LAB-11 says that the rescued disk holds the missing data only while it does', async () => {
   const lab = await loadExercise('LAB-11', 'en');

@@ -1,13 +1,13 @@
 /** "Show the mistake" and its way back stop where the picture and the terminal show what their texts say. */
 import { describe, expect, it } from 'vitest';
-import { Attempt } from '../../../src/course/exercise/attempt.ts';
-import { runAtOnce } from '../../../src/course/script/run.ts';
-import { parseSolution } from '../../../src/course/script/script.ts';
-import { simulationTarget } from '../../../src/course/script/target.ts';
-import { loadSimulation } from '../../../src/course/start/simulation.ts';
-import type { Start } from '../../../src/course/start/start.ts';
-import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
-import { clusterView } from '../../../src/widgets/workbench/picture/model/index.ts';
+import { Attempt } from '#course/exercise/attempt.ts';
+import { runAtOnce } from '#course/script/run.ts';
+import { parseSolution } from '#course/script/script.ts';
+import { simulationTarget } from '#course/script/target.ts';
+import { loadSimulation } from '#course/start/simulation.ts';
+import type { Start } from '#course/start/start.ts';
+import { loadExercise, loadSetup } from '#site/exercises/index.ts';
+import { clusterView } from '#widgets/workbench/picture/model/index.ts';
 import { clusterLabs } from './all-labs.ts';
 
 type Part = 'mistake' | 'wayBack';

@@ -1,15 +1,15 @@
 /** Shows that the storage guides need each of their precautions, and that these hold in cases beyond the matrix. */
 import { describe, expect, it } from 'vitest';
-import type { Guide } from '../../../src/course/how-to/guide.ts';
-import { allInstructions, type Instruction } from '../../../src/course/how-to/outline.ts';
-import type { Answers } from '../../../src/course/how-to/questions.ts';
-import { isReadOnly } from '../../../src/course/how-to/read-only.ts';
-import type { Observer } from '../../../src/course/how-to/reader.ts';
-import type { Variant } from '../../../src/course/how-to/schema.ts';
-import { parseScript, play } from '../../../src/course/how-to/stage.ts';
-import { guideState } from '../../../src/course/how-to/state.ts';
-import { loadGuide } from '../../../src/site/how-to/files.ts';
-import { playVariant } from '../../../tools/exercise/matrix.ts';
+import type { Guide } from '#course/how-to/guide.ts';
+import { allInstructions, type Instruction } from '#course/how-to/outline.ts';
+import type { Answers } from '#course/how-to/questions.ts';
+import { isReadOnly } from '#course/how-to/read-only.ts';
+import type { Observer } from '#course/how-to/reader.ts';
+import type { Variant } from '#course/how-to/schema.ts';
+import { parseScript, play } from '#course/how-to/stage.ts';
+import { guideState } from '#course/how-to/state.ts';
+import { loadGuide } from '#site/how-to/files.ts';
+import { playVariant } from '#tools/exercise/matrix.ts';
 
 /** The page without these steps, or the branches that have this sign in their condition. */
 function without(guide: Guide, ...names: readonly string[]): Guide {

@@ -1,16 +1,16 @@
 /** Types each lab's solution, and checks its setup, its questions and its prepared World on that one run. */
 import { describe, expect, test } from 'vitest';
-import type { Step } from '../../../src/course/exercise/exercise.ts';
-import { playStep } from '../../../src/course/exercise/play.ts';
-import { packWorld, unpackWorld } from '../../../src/course/start/packed-world.ts';
-import { DUAL_NODE } from '../../../src/course/start/presets.ts';
-import { loadSimulation } from '../../../src/course/start/simulation.ts';
-import type { Start } from '../../../src/course/start/start.ts';
-import { LANGUAGES } from '../../../src/i18n/language.ts';
-import { definitionOf } from '../../../src/shell/on-demand.ts';
-import type { ShellWorld } from '../../../src/shell/types.ts';
-import { Simulation } from '../../../src/simulator/kernel/simulation.ts';
-import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import { playStep } from '#course/exercise/play.ts';
+import { packWorld, unpackWorld } from '#course/start/packed-world.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
+import { loadSimulation } from '#course/start/simulation.ts';
+import type { Start } from '#course/start/start.ts';
+import { LANGUAGES } from '#i18n/language.ts';
+import { definitionOf } from '#shell/on-demand.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { Simulation } from '#simulator/kernel/simulation.ts';
+import { loadExercise, loadSetup } from '#site/exercises/index.ts';
 import { quota } from '../support/quota.ts';
 import { allLabs } from './all-labs.ts';
 import { expectValidQuestion } from './valid-question.ts';

@@ -1,9 +1,9 @@
 /** Assertions that every lab question must pass. */
 import { expect } from 'vitest';
-import { exact, formatNumber } from '../../../src/availability/notation/format-number.ts';
-import { type Answer, grade } from '../../../src/course/quiz/grade.ts';
-import type { LocalQuestion } from '../../../src/course/quiz/local-question.ts';
-import { rightAnswer } from '../../../src/course/quiz/right-answer.ts';
+import { exact, formatNumber } from '#availability/notation/format-number.ts';
+import { type Answer, grade } from '#course/quiz/grade.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
+import { rightAnswer } from '#course/quiz/right-answer.ts';
 
 /** Returns the wrong answers that the question anticipates, each with its feedback. */
 function anticipatedMistakes(

@@ -1,7 +1,7 @@
 /** Tests what the learner sees while a lab's fault takes effect. */
 import { expect, it } from 'vitest';
-import { clusterView } from '../../../src/widgets/workbench/picture/model/index.ts';
-import { storyView } from '../../../src/widgets/workbench/timeline/story-view.ts';
+import { clusterView } from '#widgets/workbench/picture/model/index.ts';
+import { storyView } from '#widgets/workbench/timeline/story-view.ts';
 import { type Learner, openLab } from './learner.ts';
 
 const stepOf = ({ controller, view }: Learner) => controller.lab.steps[view().stepIndex];

@@ -1,11 +1,11 @@
 /** In the ZFS labs, a wrong action ticks no goal and gets a warning, whose commands repair the mistake. */
 import { describe, expect, it } from 'vitest';
-import { Attempt } from '../../../src/course/exercise/attempt.ts';
-import { runAtOnce } from '../../../src/course/script/run.ts';
-import { parseSolution } from '../../../src/course/script/script.ts';
-import { simulationTarget } from '../../../src/course/script/target.ts';
-import { loadSimulation } from '../../../src/course/start/simulation.ts';
-import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
+import { Attempt } from '#course/exercise/attempt.ts';
+import { runAtOnce } from '#course/script/run.ts';
+import { parseSolution } from '#course/script/script.ts';
+import { simulationTarget } from '#course/script/target.ts';
+import { loadSimulation } from '#course/start/simulation.ts';
+import { loadExercise, loadSetup } from '#site/exercises/index.ts';
 import { openLab } from './learner.ts';
 
 /** Opens a lab at the beginning of a step. */

@@ -1,8 +1,8 @@
 /** Sound and risky pastes, the ways in which people and programs alter them, and what counts as a better report. */
 import * as fc from 'fast-check';
-import type { Outcome } from '../../../src/my-cluster/report/types.ts';
-import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
-import { foundText } from '../../../src/my-cluster/sentences/verdict-text.ts';
+import type { Outcome } from '#my-cluster/report/types.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
+import { foundText } from '#my-cluster/sentences/verdict-text.ts';
 import { reportOf, soundText } from './fields/sound-clusters.ts';
 import { importOrThrow } from './support.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { anonymise } from '../../../src/my-cluster/anonymise.ts';
-import { inventorySchema } from '../../../src/my-cluster/inventory.ts';
+import { anonymise } from '#my-cluster/anonymise.ts';
+import { inventorySchema } from '#my-cluster/inventory.ts';
 import { clusterOf, corosyncConf } from './support.ts';
 
 /** The only strings that an anonymised link keeps. Their formats cannot contain a name. */

@@ -1,9 +1,9 @@
 /** Advice that gives a boot pool another disk must warn about the boot loader. */
 import { describe, expect, it } from 'vitest';
-import { LANGUAGES } from '../../../src/i18n/language.ts';
-import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
-import { remedyText } from '../../../src/my-cluster/sentences/remedy-text.ts';
-import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
+import { LANGUAGES } from '#i18n/language.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
+import { remedyText } from '#my-cluster/sentences/remedy-text.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { clusterOf } from './support.ts';
 
 const mirror = (state: string, ...rows: string[]) =>

@@ -3,18 +3,18 @@
  * report.
  */
 import * as fc from 'fast-check';
-import { poolStateOf } from '../../../src/course/exercise/facts/pools.ts';
-import type { GuestSpec, Start } from '../../../src/course/start/start.ts';
-import { createShellEngine, typeLine } from '../../../src/course/three-architectures/start.ts';
-import { COLLECT_COMMAND } from '../../../src/my-cluster/collect-command.ts';
-import type { Failure } from '../../../src/my-cluster/report/types.ts';
-import type { ShellWorld } from '../../../src/shell/types.ts';
-import { clientView, downtimeMs, missingRecords } from '../../../src/simulator/experiments/client-view.ts';
-import type { Fault } from '../../../src/simulator/hardware/types.ts';
-import { cloneWorld } from '../../../src/simulator/kernel/simulation.ts';
-import { isQuorate } from '../../../src/simulator/quorum/views.ts';
-import type { ClusterSpec, HostSpec } from '../../../src/simulator/scenario.ts';
-import { customClusterSpec } from '../../../src/simulator/scenarios/custom-cluster.ts';
+import { poolStateOf } from '#course/exercise/facts/pools.ts';
+import type { GuestSpec, Start } from '#course/start/start.ts';
+import { createShellEngine, typeLine } from '#course/three-architectures/start.ts';
+import { COLLECT_COMMAND } from '#my-cluster/collect-command.ts';
+import type { Failure } from '#my-cluster/report/types.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { clientView, downtimeMs, missingRecords } from '#simulator/experiments/client-view.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import { cloneWorld } from '#simulator/kernel/simulation.ts';
+import { isQuorate } from '#simulator/quorum/views.ts';
+import type { ClusterSpec, HostSpec } from '#simulator/scenario.ts';
+import { customClusterSpec } from '#simulator/scenarios/custom-cluster.ts';
 
 export const SHAPES = {
   pair: { nodes: 2, topology: 'cluster', ceph: 'none' },

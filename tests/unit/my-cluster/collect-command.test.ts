@@ -7,7 +7,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { COLLECT_COMMAND } from '../../../src/my-cluster/collect-command.ts';
+import { COLLECT_COMMAND } from '#my-cluster/collect-command.ts';
 import { facts, importOrThrow } from './support.ts';
 
 const SECRETS = [

@@ -1,13 +1,13 @@
 /** Runs the collecting command of "My cluster" in the simulated shell. */
 import { describe, expect, it } from 'vitest';
-import { DUAL_NODE } from '../../../src/course/start/presets.ts';
-import { simulationOf } from '../../../src/course/start/simulation.ts';
-import { buildWorld, createShellEngine, typeLine } from '../../../src/course/three-architectures/start.ts';
-import { COLLECT_COMMAND } from '../../../src/my-cluster/collect-command.ts';
-import type { Inventory } from '../../../src/my-cluster/inventory.ts';
-import { CLUSTER_TOPICS, NODE_TOPICS } from '../../../src/my-cluster/topics.ts';
-import type { ShellWorld } from '../../../src/shell/types.ts';
-import { cloneWorld } from '../../../src/simulator/kernel/simulation.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { buildWorld, createShellEngine, typeLine } from '#course/three-architectures/start.ts';
+import { COLLECT_COMMAND } from '#my-cluster/collect-command.ts';
+import type { Inventory } from '#my-cluster/inventory.ts';
+import { CLUSTER_TOPICS, NODE_TOPICS } from '#my-cluster/topics.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { cloneWorld } from '#simulator/kernel/simulation.ts';
 import { importOrThrow } from './support.ts';
 
 /** Everything that the terminal shows, including the prompt and the command itself. */

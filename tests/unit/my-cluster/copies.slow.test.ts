@@ -1,8 +1,8 @@
 /** What terminals, logs, mail programs and ticket systems add to a copy must not change the report. */
 import { describe, expect, it } from 'vitest';
-import { COLLECT_COMMAND } from '../../../src/my-cluster/collect-command.ts';
-import { parsePaste } from '../../../src/my-cluster/parse/parse.ts';
-import { screenText } from '../../../src/my-cluster/parse/terminal-log.ts';
+import { COLLECT_COMMAND } from '#my-cluster/collect-command.ts';
+import { parsePaste } from '#my-cluster/parse/parse.ts';
+import { screenText } from '#my-cluster/parse/terminal-log.ts';
 import { factsIn, PASTES, wrapped } from './altered-pastes.ts';
 
 type Copy = (text: string) => string;

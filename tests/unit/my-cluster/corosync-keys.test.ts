@@ -1,8 +1,8 @@
 /** The keys of corosync.conf(5), votequorum(5) and corosync-qdevice(8). */
 import { describe, expect, it } from 'vitest';
-import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
-import { assess } from '../../../src/my-cluster/sentences/report-text.ts';
-import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
+import { assess } from '#my-cluster/sentences/report-text.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { clusterOf, corosyncConf, rowsOf } from './support.ts';
 
 const NAMES = ['ash', 'elm', 'oak', 'yew'];

@@ -1,7 +1,7 @@
 /** Tests which topics of a paste count as completely read, and which input problems are reported. */
 import { describe, expect, it } from 'vitest';
-import { inventorySchema } from '../../../src/my-cluster/inventory.ts';
-import { conformToSchema } from '../../../src/my-cluster/resolve/conform.ts';
+import { inventorySchema } from '#my-cluster/inventory.ts';
+import { conformToSchema } from '#my-cluster/resolve/conform.ts';
 import { corosyncConf, importOrThrow } from './support.ts';
 
 const PAIR = corosyncConf(['elm', 'oak']);

@@ -1,11 +1,11 @@
 /** A shortened text supports only what it contains. */
 import { describe, expect, it } from 'vitest';
-import { anonymise } from '../../../src/my-cluster/anonymise.ts';
-import { importCluster } from '../../../src/my-cluster/resolve/resolve.ts';
-import { remedyOf } from '../../../src/my-cluster/risks/remedies/remedies.ts';
-import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
-import { riskText } from '../../../src/my-cluster/sentences/risk-text.ts';
-import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
+import { anonymise } from '#my-cluster/anonymise.ts';
+import { importCluster } from '#my-cluster/resolve/resolve.ts';
+import { remedyOf } from '#my-cluster/risks/remedies/remedies.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
+import { riskText } from '#my-cluster/sentences/risk-text.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { cephOutputs, withPrompt } from './ceph-outputs.ts';
 import { reportOf, soundText } from './fields/sound-clusters.ts';
 import { clusterOf, facts } from './support.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
 import { clusterOf, corosyncConf, importOrThrow, rowsOf } from './support.ts';
 
 const risks = (text: string) => risksOf(clusterOf(text)).map(({ code }) => code);

@@ -1,7 +1,7 @@
 /** The report names the gap, the loss and the trouble that the text really shows. */
 import { describe, expect, it } from 'vitest';
-import { assess, tableOf } from '../../../src/my-cluster/sentences/report-text.ts';
-import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
+import { assess, tableOf } from '#my-cluster/sentences/report-text.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { PASTES } from './altered-pastes.ts';
 import { type Edit, pasteOf, reportOf, soundOutputs, soundText } from './fields/sound-clusters.ts';
 import { clusterOf, rowsOf } from './support.ts';

@@ -1,11 +1,11 @@
 /** Short excerpts, as a user pastes them on a first visit. */
 import { describe, expect, it } from 'vitest';
-import { sitePath } from '../../../src/cli/inspect/site-path.ts';
-import { withFix } from '../../../src/my-cluster/risks/fixed.ts';
-import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
-import { changesOf, harmText } from '../../../src/my-cluster/sentences/fix-text.ts';
-import { remedyText } from '../../../src/my-cluster/sentences/remedy-text.ts';
-import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
+import { sitePath } from '#cli/inspect/site-path.ts';
+import { withFix } from '#my-cluster/risks/fixed.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
+import { changesOf, harmText } from '#my-cluster/sentences/fix-text.ts';
+import { remedyText } from '#my-cluster/sentences/remedy-text.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { clusterOf, corosyncConf, importOrThrow, rowsOf } from './support.ts';
 
 const text = myClusterTexts('en');

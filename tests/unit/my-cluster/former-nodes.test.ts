@@ -1,7 +1,7 @@
 /** The regular lines of `ha-manager status` about nodes that were removed or do not report. */
 import { describe, expect, it } from 'vitest';
-import { anonymise } from '../../../src/my-cluster/anonymise.ts';
-import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
+import { anonymise } from '#my-cluster/anonymise.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
 import { clusterOf, corosyncConf } from './support.ts';
 
 const NOW = 'Tue Mar  3 09:00:00 2026';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { gapsOf } from '../../../src/my-cluster/report/gaps.ts';
-import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
-import { assumedSentences } from '../../../src/my-cluster/sentences/assumed-text.ts';
-import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
+import { gapsOf } from '#my-cluster/report/gaps.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
+import { assumedSentences } from '#my-cluster/sentences/assumed-text.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { clusterOf, corosyncConf, rowsOf } from './support.ts';
 
 const NOW = 'Tue Mar  3 10:00:00 2026';

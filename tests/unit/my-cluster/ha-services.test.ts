@@ -1,10 +1,10 @@
 /** The three HA services of each node, which `ha-manager status` does not show completely. */
 import { expect, it } from 'vitest';
-import { withFix } from '../../../src/my-cluster/risks/fixed.ts';
-import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
-import { assumedSentences } from '../../../src/my-cluster/sentences/assumed-text.ts';
-import { riskText } from '../../../src/my-cluster/sentences/risk-text.ts';
-import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
+import { withFix } from '#my-cluster/risks/fixed.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
+import { assumedSentences } from '#my-cluster/sentences/assumed-text.ts';
+import { riskText } from '#my-cluster/sentences/risk-text.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { objectionsTo, pasteOf, soundOutputs, soundText } from './fields/sound-clusters.ts';
 import { clusterOf } from './support.ts';
 

@@ -1,6 +1,6 @@
 /** An admin's own headings are read like prompts. */
 import { describe, expect, it } from 'vitest';
-import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
 import { clusterOf, importOrThrow, rowsOf } from './support.ts';
 
 const NOW = 'Tue Mar  3 09:00:00 2026';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { anonymise } from '../../../src/my-cluster/anonymise.ts';
-import { withFix } from '../../../src/my-cluster/risks/fixed.ts';
-import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
-import { riskText } from '../../../src/my-cluster/sentences/risk-text.ts';
-import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
-import { simulatedCopyStart } from '../../../src/my-cluster/simulated-copy/start.ts';
+import { anonymise } from '#my-cluster/anonymise.ts';
+import { withFix } from '#my-cluster/risks/fixed.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
+import { riskText } from '#my-cluster/sentences/risk-text.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
+import { simulatedCopyStart } from '#my-cluster/simulated-copy/start.ts';
 import { withPrompt } from './ceph-outputs.ts';
 import { clusterOf, corosyncConf, importOrThrow, rowsOf } from './support.ts';
 

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { poolStateOf } from '../../../src/course/exercise/facts/pools.ts';
-import { simulationOf } from '../../../src/course/start/simulation.ts';
-import type { Assumptions, Cluster } from '../../../src/my-cluster/assumptions.ts';
-import { defaultAssumptions } from '../../../src/my-cluster/assumptions.ts';
-import type { Guest, Inventory, Node, Uplink, Vdev } from '../../../src/my-cluster/inventory.ts';
-import { failuresOf } from '../../../src/my-cluster/report/failures.ts';
-import { impactsOf } from '../../../src/my-cluster/report/impact.ts';
-import { faultsOf } from '../../../src/my-cluster/simulated-copy/faults.ts';
-import { hardwareOf } from '../../../src/my-cluster/simulated-copy/hardware.ts';
-import { simulatedCopyStart } from '../../../src/my-cluster/simulated-copy/start.ts';
+import { poolStateOf } from '#course/exercise/facts/pools.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import type { Assumptions, Cluster } from '#my-cluster/assumptions.ts';
+import { defaultAssumptions } from '#my-cluster/assumptions.ts';
+import type { Guest, Inventory, Node, Uplink, Vdev } from '#my-cluster/inventory.ts';
+import { failuresOf } from '#my-cluster/report/failures.ts';
+import { impactsOf } from '#my-cluster/report/impact.ts';
+import { faultsOf } from '#my-cluster/simulated-copy/faults.ts';
+import { hardwareOf } from '#my-cluster/simulated-copy/hardware.ts';
+import { simulatedCopyStart } from '#my-cluster/simulated-copy/start.ts';
 
 function nodes(count: number, more: (at: number) => Partial<Node> = () => ({})): Node[] {
   return Array.from({ length: count }, (_, at) => ({

@@ -1,10 +1,10 @@
 /** Clusters that expect fewer votes than are configured: after an override, or because a node has booted alone. */
 import { describe, expect, it } from 'vitest';
-import { anonymise } from '../../../src/my-cluster/anonymise.ts';
-import { inventorySchema } from '../../../src/my-cluster/inventory.ts';
-import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
-import { riskText } from '../../../src/my-cluster/sentences/risk-text.ts';
-import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
+import { anonymise } from '#my-cluster/anonymise.ts';
+import { inventorySchema } from '#my-cluster/inventory.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
+import { riskText } from '#my-cluster/sentences/risk-text.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { clusterOf, corosyncConf, rowsOf } from './support.ts';
 
 const NAMES = ['ash', 'elm', 'oak', 'yew'];

@@ -1,8 +1,8 @@
 import { deflateSync, strToU8 } from 'fflate';
 import { expect, it } from 'vitest';
-import { assess, tableOf } from '../../../src/my-cluster/sentences/report-text.ts';
-import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
-import { decodeCluster } from '../../../src/widgets/activities/my-cluster/share-link.ts';
+import { assess, tableOf } from '#my-cluster/sentences/report-text.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
+import { decodeCluster } from '#widgets/activities/my-cluster/share-link.ts';
 import {
   FOURTH_RELEASE,
   fieldsOf,

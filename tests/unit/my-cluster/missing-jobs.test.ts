@@ -1,6 +1,6 @@
 /** An excerpt without the guests' configuration can still show that an HA guest has no copy on another node. */
 import { expect, it } from 'vitest';
-import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
 import { clusterOf, corosyncConf, rowsOf } from './support.ts';
 
 const NOW = 'Tue Mar  3 09:00:00 2026';

@@ -1,6 +1,6 @@
 /** Outputs of several nodes without prompts, and outputs of commands that are not read. */
 import { describe, expect, it } from 'vitest';
-import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
 import { clusterOf, importOrThrow, rowsOf } from './support.ts';
 
 const storages = (total: number, used: number, backup = 'active 500000 1000 499000 0.20%') =>

@@ -1,14 +1,14 @@
 /** Fuzzes the readers with damaged copies of valid output. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { parseStart } from '../../../src/course/start/schema.ts';
-import { defaultAssumptions } from '../../../src/my-cluster/assumptions.ts';
-import { inventorySchema } from '../../../src/my-cluster/inventory.ts';
-import { failuresOf } from '../../../src/my-cluster/report/failures.ts';
-import { importCluster } from '../../../src/my-cluster/resolve/resolve.ts';
-import { faultsOf } from '../../../src/my-cluster/simulated-copy/faults.ts';
-import { simulatedCopyStart } from '../../../src/my-cluster/simulated-copy/start.ts';
-import { EXAMPLE } from '../../../src/widgets/activities/my-cluster/example.ts';
+import { parseStart } from '#course/start/schema.ts';
+import { defaultAssumptions } from '#my-cluster/assumptions.ts';
+import { inventorySchema } from '#my-cluster/inventory.ts';
+import { failuresOf } from '#my-cluster/report/failures.ts';
+import { importCluster } from '#my-cluster/resolve/resolve.ts';
+import { faultsOf } from '#my-cluster/simulated-copy/faults.ts';
+import { simulatedCopyStart } from '#my-cluster/simulated-copy/start.ts';
+import { EXAMPLE } from '#widgets/activities/my-cluster/example.ts';
 import { testSeed } from '../../seed.ts';
 import { assertNeverBetter, remarked, rewrapped } from './altered-pastes.ts';
 import { REPORT } from './pvereport.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { failuresOf } from '../../../src/my-cluster/report/failures.ts';
-import { gapsOf } from '../../../src/my-cluster/report/gaps.ts';
-import { storageImpact } from '../../../src/my-cluster/report/storage-impact.ts';
-import { cablesOf } from '../../../src/my-cluster/simulated-copy/cabling.ts';
+import { failuresOf } from '#my-cluster/report/failures.ts';
+import { gapsOf } from '#my-cluster/report/gaps.ts';
+import { storageImpact } from '#my-cluster/report/storage-impact.ts';
+import { cablesOf } from '#my-cluster/simulated-copy/cabling.ts';
 import { clusterOf, corosyncConf, importOrThrow } from './support.ts';
 
 /** Node `a` has 10.0.0.1 on link 0 and 10.0.1.1 on link 1. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { importCluster } from '../../../src/my-cluster/resolve/resolve.ts';
+import { importCluster } from '#my-cluster/resolve/resolve.ts';
 import { REPORT } from './pvereport.ts';
 import { corosyncConf, facts, importOrThrow } from './support.ts';
 

@@ -1,12 +1,12 @@
 /** Pastes what real ZFS printed into the pool tool, and compares the tool's size and usage with the exact figures. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { reportedBytes } from '../../../src/course/models/expand-pool/capacity.ts';
-import { replayGame } from '../../../src/course/models/expand-pool/game.ts';
-import { expansionOptionsOf } from '../../../src/course/models/expand-pool/options.ts';
-import { startOf } from '../../../src/course/models/expand-pool/own-pool.ts';
-import { parseSize } from '../../../src/my-cluster/parse/context.ts';
-import { readPools } from '../../../src/my-cluster/pasted-pools.ts';
+import { reportedBytes } from '#course/models/expand-pool/capacity.ts';
+import { replayGame } from '#course/models/expand-pool/game.ts';
+import { expansionOptionsOf } from '#course/models/expand-pool/options.ts';
+import { startOf } from '#course/models/expand-pool/own-pool.ts';
+import { parseSize } from '#my-cluster/parse/context.ts';
+import { readPools } from '#my-cluster/pasted-pools.ts';
 
 const FOLDER = 'tests/recordings/zfs';
 const KINDS = {

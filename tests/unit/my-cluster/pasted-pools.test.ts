@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { namingOf } from '../../../src/course/models/expand-pool/real-names.ts';
-import { writeRack, writeVdevs } from '../../../src/course/models/pool-setup/notation.ts';
-import { readPools } from '../../../src/my-cluster/pasted-pools.ts';
-import { zfsSandboxName } from '../../../src/simulator/scenarios/zfs-sandbox-name.ts';
+import { namingOf } from '#course/models/expand-pool/real-names.ts';
+import { writeRack, writeVdevs } from '#course/models/pool-setup/notation.ts';
+import { readPools } from '#my-cluster/pasted-pools.ts';
+import { zfsSandboxName } from '#simulator/scenarios/zfs-sandbox-name.ts';
 import { Console } from '../shell/programs/system/console.ts';
 
 const STATUS = `  pool: data

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { reportedBytes } from '../../../src/course/models/expand-pool/capacity.ts';
-import { stepsOf } from '../../../src/course/models/expand-pool/commands.ts';
-import { replayGame, withSetup } from '../../../src/course/models/expand-pool/game.ts';
-import { expansionOptionOf } from '../../../src/course/models/expand-pool/options.ts';
-import { startOf } from '../../../src/course/models/expand-pool/own-pool.ts';
-import { planScript } from '../../../src/course/models/expand-pool/plan-script.ts';
-import { namingOf } from '../../../src/course/models/expand-pool/real-names.ts';
-import { readPools } from '../../../src/my-cluster/pasted-pools.ts';
-import { setupOfShown } from '../../../src/my-cluster/pool-text/setup.ts';
-import { zfsSandboxName } from '../../../src/simulator/scenarios/zfs-sandbox-name.ts';
-import { zfsSizeText } from '../../../src/widgets/ui/text/zfs-size-text.ts';
+import { reportedBytes } from '#course/models/expand-pool/capacity.ts';
+import { stepsOf } from '#course/models/expand-pool/commands.ts';
+import { replayGame, withSetup } from '#course/models/expand-pool/game.ts';
+import { expansionOptionOf } from '#course/models/expand-pool/options.ts';
+import { startOf } from '#course/models/expand-pool/own-pool.ts';
+import { planScript } from '#course/models/expand-pool/plan-script.ts';
+import { namingOf } from '#course/models/expand-pool/real-names.ts';
+import { readPools } from '#my-cluster/pasted-pools.ts';
+import { setupOfShown } from '#my-cluster/pool-text/setup.ts';
+import { zfsSandboxName } from '#simulator/scenarios/zfs-sandbox-name.ts';
+import { zfsSizeText } from '#widgets/ui/text/zfs-size-text.ts';
 import { Console } from '../shell/programs/system/console.ts';
 import {
   datasetText,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
 import { clusterOf, facts, importOrThrow, rowsOf } from './support.ts';
 
 const layout = (text: string) =>

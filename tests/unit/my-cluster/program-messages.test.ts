@@ -1,6 +1,6 @@
 /** Errors and warnings that programs print around their output. */
 import { describe, expect, it } from 'vitest';
-import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
 import { clusterOf } from './support.ts';
 
 const run = (command: string, ...output: string[]) => `root@elm:~# ${command}\n${output.join('\n')}\n`;

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { anonymise } from '../../../src/my-cluster/anonymise.ts';
-import { COLLECT_COMMAND } from '../../../src/my-cluster/collect-command.ts';
-import { withFix } from '../../../src/my-cluster/risks/fixed.ts';
-import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
-import { assess, titleText } from '../../../src/my-cluster/sentences/report-text.ts';
-import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
-import { foundText } from '../../../src/my-cluster/sentences/verdict-text.ts';
-import { EXAMPLE } from '../../../src/widgets/activities/my-cluster/example.ts';
+import { anonymise } from '#my-cluster/anonymise.ts';
+import { COLLECT_COMMAND } from '#my-cluster/collect-command.ts';
+import { withFix } from '#my-cluster/risks/fixed.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
+import { assess, titleText } from '#my-cluster/sentences/report-text.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
+import { foundText } from '#my-cluster/sentences/verdict-text.ts';
+import { EXAMPLE } from '#widgets/activities/my-cluster/example.ts';
 import { clusterOf, facts, rowsOf } from './support.ts';
 
 const text = myClusterTexts('en');

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { Assumptions } from '../../../src/my-cluster/assumptions.ts';
-import { gapsOf } from '../../../src/my-cluster/report/gaps.ts';
-import { longestGap } from '../../../src/my-cluster/report/schedule-gap.ts';
-import type { Row } from '../../../src/my-cluster/report/types.ts';
-import { verdictOf } from '../../../src/my-cluster/report/verdict.ts';
-import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
-import { simulatedCopyStart } from '../../../src/my-cluster/simulated-copy/start.ts';
-import { EXAMPLE } from '../../../src/widgets/activities/my-cluster/example.ts';
+import type { Assumptions } from '#my-cluster/assumptions.ts';
+import { gapsOf } from '#my-cluster/report/gaps.ts';
+import { longestGap } from '#my-cluster/report/schedule-gap.ts';
+import type { Row } from '#my-cluster/report/types.ts';
+import { verdictOf } from '#my-cluster/report/verdict.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
+import { simulatedCopyStart } from '#my-cluster/simulated-copy/start.ts';
+import { EXAMPLE } from '#widgets/activities/my-cluster/example.ts';
 import { clusterOf, corosyncConf, rowsOf } from './support.ts';
 
 const rowOf = (rows: Row[], id: string) => rows.find(({ failure }) => failure.id === id);

@@ -1,7 +1,7 @@
 /** A disk that a resilver is still filling is no redundancy, however `zpool status` shows it. */
 import { describe, expect, it } from 'vitest';
-import { poolImpact } from '../../../src/my-cluster/report/pool-impact.ts';
-import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
+import { poolImpact } from '#my-cluster/report/pool-impact.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
 import { clusterOf } from './support.ts';
 
 const RUNNING = [

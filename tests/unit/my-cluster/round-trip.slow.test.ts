@@ -4,16 +4,16 @@
  */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { simulationOf } from '../../../src/course/start/simulation.ts';
-import { defaultAssumptions } from '../../../src/my-cluster/assumptions.ts';
-import { gapsOf } from '../../../src/my-cluster/report/gaps.ts';
-import { runningGuests } from '../../../src/my-cluster/report/running.ts';
-import type { Row } from '../../../src/my-cluster/report/types.ts';
-import { verdictOf } from '../../../src/my-cluster/report/verdict.ts';
-import { importCluster } from '../../../src/my-cluster/resolve/resolve.ts';
-import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
-import { assumedSentences } from '../../../src/my-cluster/sentences/assumed-text.ts';
-import type { ShellWorld } from '../../../src/shell/types.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { defaultAssumptions } from '#my-cluster/assumptions.ts';
+import { gapsOf } from '#my-cluster/report/gaps.ts';
+import { runningGuests } from '#my-cluster/report/running.ts';
+import type { Row } from '#my-cluster/report/types.ts';
+import { verdictOf } from '#my-cluster/report/verdict.ts';
+import { importCluster } from '#my-cluster/resolve/resolve.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
+import { assumedSentences } from '#my-cluster/sentences/assumed-text.ts';
+import type { ShellWorld } from '#shell/types.ts';
 import { testSeed } from '../../seed.ts';
 import {
   brokenDesign,

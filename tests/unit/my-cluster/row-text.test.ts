@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Inventory } from '../../../src/my-cluster/inventory.ts';
-import type { Outcome, Row } from '../../../src/my-cluster/report/types.ts';
-import { changesOf, harmText } from '../../../src/my-cluster/sentences/fix-text.ts';
-import { groupRows, groupText, mergeKey, rowText } from '../../../src/my-cluster/sentences/row-text.ts';
-import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
+import type { Inventory } from '#my-cluster/inventory.ts';
+import type { Outcome, Row } from '#my-cluster/report/types.ts';
+import { changesOf, harmText } from '#my-cluster/sentences/fix-text.ts';
+import { groupRows, groupText, mergeKey, rowText } from '#my-cluster/sentences/row-text.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
 
 const text = myClusterTexts('en');
 const plain = (value: unknown) => JSON.parse(JSON.stringify(value).replace(/[\u00A0\u2009]/g, ' '));

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { decodeText } from '../../../src/course/files/decode-text.ts';
+import { decodeText } from '#course/files/decode-text.ts';
 import { clusterOf, facts, rowsOf } from './support.ts';
 
 const FOLDER = process.env.PASTE_SAMPLES ?? '';

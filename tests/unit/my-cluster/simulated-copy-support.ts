@@ -1,14 +1,14 @@
-import { runSync } from '../../../src/course/base/task.ts';
-import { answersOn } from '../../../src/course/exercise/facts/cluster.ts';
-import { replayRun } from '../../../src/course/run/replay.ts';
-import { simulationOf } from '../../../src/course/start/simulation.ts';
-import type { Cluster } from '../../../src/my-cluster/assumptions.ts';
-import { runningGuests } from '../../../src/my-cluster/report/running.ts';
-import type { Failure, Row } from '../../../src/my-cluster/report/types.ts';
-import { failureRun } from '../../../src/my-cluster/simulated-copy/failure-run.ts';
-import { simulatedCopyStart } from '../../../src/my-cluster/simulated-copy/start.ts';
-import type { ShellWorld } from '../../../src/shell/types.ts';
-import { lastOutage } from '../../../src/simulator/story/outages.ts';
+import { runSync } from '#course/base/task.ts';
+import { answersOn } from '#course/exercise/facts/cluster.ts';
+import { replayRun } from '#course/run/replay.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import type { Cluster } from '#my-cluster/assumptions.ts';
+import { runningGuests } from '#my-cluster/report/running.ts';
+import type { Failure, Row } from '#my-cluster/report/types.ts';
+import { failureRun } from '#my-cluster/simulated-copy/failure-run.ts';
+import { simulatedCopyStart } from '#my-cluster/simulated-copy/start.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { lastOutage } from '#simulator/story/outages.ts';
 
 /** The simulated copy of a pasted cluster, eight minutes after the failure. */
 export function copyAfter(cluster: Cluster, failure: Failure): Readonly<ShellWorld> {

@@ -1,6 +1,6 @@
 /** One command's output, pasted alone, gives the risks that it shows. */
 import { describe, expect, it } from 'vitest';
-import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
 import { clusterOf } from './support.ts';
 
 const STORAGES = `Name Type Status Total (KiB) Used (KiB) Available (KiB) %

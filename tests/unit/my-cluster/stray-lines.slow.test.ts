@@ -1,9 +1,9 @@
 /** A remark, a blank line or a wrapped line must not erase facts, and a line that was not read rules out "ok". */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Inventory } from '../../../src/my-cluster/inventory.ts';
-import { assess } from '../../../src/my-cluster/sentences/report-text.ts';
-import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
+import type { Inventory } from '#my-cluster/inventory.ts';
+import { assess } from '#my-cluster/sentences/report-text.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { factsIn, NO_REPLICA, PASTES, REMARKS, wrapped } from './altered-pastes.ts';
 import { reportOf, soundText } from './fields/sound-clusters.ts';
 import { clusterOf, facts, importOrThrow } from './support.ts';

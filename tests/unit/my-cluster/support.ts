@@ -1,11 +1,11 @@
-import type { Assumptions, Cluster } from '../../../src/my-cluster/assumptions.ts';
-import { defaultAssumptions } from '../../../src/my-cluster/assumptions.ts';
-import { factsOf } from '../../../src/my-cluster/facts.ts';
-import { parsePaste } from '../../../src/my-cluster/parse/parse.ts';
-import { simulateFailures } from '../../../src/my-cluster/report/simulate.ts';
-import type { Row } from '../../../src/my-cluster/report/types.ts';
-import { importCluster } from '../../../src/my-cluster/resolve/resolve.ts';
-import { withAssumedStorage } from '../../../src/my-cluster/simulated-copy/guests.ts';
+import type { Assumptions, Cluster } from '#my-cluster/assumptions.ts';
+import { defaultAssumptions } from '#my-cluster/assumptions.ts';
+import { factsOf } from '#my-cluster/facts.ts';
+import { parsePaste } from '#my-cluster/parse/parse.ts';
+import { simulateFailures } from '#my-cluster/report/simulate.ts';
+import type { Row } from '#my-cluster/report/types.ts';
+import { importCluster } from '#my-cluster/resolve/resolve.ts';
+import { withAssumedStorage } from '#my-cluster/simulated-copy/guests.ts';
 
 /** Parses pasted output and returns its facts as `--facts` prints them, or the reason why it was refused. */
 export function facts(text: string) {

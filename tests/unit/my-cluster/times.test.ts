@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { localSeconds } from '../../../src/my-cluster/parse/local-time.ts';
-import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
-import { timeText } from '../../../src/my-cluster/sentences/time-text.ts';
+import { localSeconds } from '#my-cluster/parse/local-time.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
+import { timeText } from '#my-cluster/sentences/time-text.ts';
 import { importOrThrow } from './support.ts';
 
 const [HOUR, DAY] = [3600, 86_400];

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { getContrast } from 'color2k';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { parseColor, shadesOf } from '../../../src/presenter/details/accent.ts';
+import { parseColor, shadesOf } from '#presenter/details/accent.ts';
 
 it.each([
   '#ff8800',

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { checkPublicUrl, readableUrl } from '../../../src/presenter/audience/audience-address.ts';
-import { reachOf } from '../../../src/widgets/ui/frame/public-address.ts';
+import { checkPublicUrl, readableUrl } from '#presenter/audience/audience-address.ts';
+import { reachOf } from '#widgets/ui/frame/public-address.ts';
 
 const LOCAL = 'http://127.0.0.1:4321/';
 const PUBLIC = 'https://example.org/course/';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { questionOn } from '../../../src/presenter/audience/audience-poll.ts';
-import { audienceUrlOf } from '../../../src/presenter/audience/audience-url.ts';
-import { audienceQuestion, pollText } from '../../../src/site/presenter/audience-questions.ts';
+import { questionOn } from '#presenter/audience/audience-poll.ts';
+import { audienceUrlOf } from '#presenter/audience/audience-url.ts';
+import { audienceQuestion, pollText } from '#site/presenter/audience-questions.ts';
 
 const STEPS = ['replicate', 'arm', 'plug', 'recovery'].map((id) => ({ id }));
 const demoAt = (stepIndex: number) => ({ selection: { steps: STEPS }, play: { value: { stepIndex } } });

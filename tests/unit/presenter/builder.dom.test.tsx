@@ -1,15 +1,15 @@
 import lists from 'virtual:exercise-demo-lists';
 import { fireEvent } from '@testing-library/preact';
 import { describe, expect, it, vi } from 'vitest';
-import { planOfDeck } from '../../../src/course/demo/plan.ts';
-import { encodeRun } from '../../../src/course/run/saved-run.ts';
-import { DUAL_NODE } from '../../../src/course/start/presets.ts';
-import Builder from '../../../src/presenter/builder/Builder.tsx';
-import { parseDeck } from '../../../src/presenter/custom/deck.ts';
-import { loadDeck, saveDeck } from '../../../src/presenter/custom/saved-deck.ts';
-import { customDecks } from '../../../src/presenter/custom/storage.ts';
-import { storePresenter } from '../../../src/presenter/details/stored-details.ts';
-import { ownExercises } from '../../../src/widgets/ui/files/document-store.ts';
+import { planOfDeck } from '#course/demo/plan.ts';
+import { encodeRun } from '#course/run/saved-run.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
+import Builder from '#presenter/builder/Builder.tsx';
+import { parseDeck } from '#presenter/custom/deck.ts';
+import { loadDeck, saveDeck } from '#presenter/custom/saved-deck.ts';
+import { customDecks } from '#presenter/custom/storage.ts';
+import { storePresenter } from '#presenter/details/stored-details.ts';
+import { ownExercises } from '#widgets/ui/files/document-store.ts';
 import { SHARED_DRILL } from '../course/exercise/shared-files.ts';
 import { chooseFiles } from '../support/choose-files.ts';
 import {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { isCutOff } from '../../../src/presenter/builder/read-image.ts';
+import { isCutOff } from '#presenter/builder/read-image.ts';
 
 const read = (path: string) => readFileSync(path, 'latin1');
 const THUMBNAIL = '\xff\xe1\x00\x0a\xff\xd8\xff\xda\x00\x02\xff\xd9';

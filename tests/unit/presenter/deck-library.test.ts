@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { addDeck, findDuplicateDeck } from '../../../src/presenter/builder/deck-library.ts';
-import { withImage, withImageOn } from '../../../src/presenter/builder/edit.ts';
-import { parseDeck, serializeDeck } from '../../../src/presenter/custom/deck.ts';
-import { deckFileName, loadDeck, saveDeck } from '../../../src/presenter/custom/saved-deck.ts';
-import { customDecks, deckIdFromUrl, listDecks } from '../../../src/presenter/custom/storage.ts';
+import { addDeck, findDuplicateDeck } from '#presenter/builder/deck-library.ts';
+import { withImage, withImageOn } from '#presenter/builder/edit.ts';
+import { parseDeck, serializeDeck } from '#presenter/custom/deck.ts';
+import { deckFileName, loadDeck, saveDeck } from '#presenter/custom/saved-deck.ts';
+import { customDecks, deckIdFromUrl, listDecks } from '#presenter/custom/storage.ts';
 
 const slide = { kind: 'text', id: 'slide-own-1', title: '', body: 'a', notes: '', seconds: 1, reveal: false };
 const released = JSON.stringify({ format: 'quorate-deck', version: 1, slides: [{ ...slide, body: '*a*' }] });

@@ -1,14 +1,14 @@
 import lists from 'virtual:exercise-demo-lists';
 import { describe, expect, it } from 'vitest';
-import { runSync } from '../../../src/course/base/task.ts';
-import { planOfDeck } from '../../../src/course/demo/plan.ts';
-import { playableSteps, type RecordedStep } from '../../../src/course/demo/recording.ts';
-import { simulationOf } from '../../../src/course/start/simulation.ts';
-import { captureStills } from '../../../src/presenter/demo/capture.ts';
-import { COLUMNS, type ExcerptLine, excerptOf, ROWS, rowCount } from '../../../src/presenter/demo/excerpt.ts';
-import { liveScript, recordedScript, type ScriptStep } from '../../../src/presenter/demo/script.ts';
-import { loadExercise } from '../../../src/site/exercises/index.ts';
-import { openSessions } from '../../../src/widgets/workbench/scene/cluster-scene.ts';
+import { runSync } from '#course/base/task.ts';
+import { planOfDeck } from '#course/demo/plan.ts';
+import { playableSteps, type RecordedStep } from '#course/demo/recording.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { captureStills } from '#presenter/demo/capture.ts';
+import { COLUMNS, type ExcerptLine, excerptOf, ROWS, rowCount } from '#presenter/demo/excerpt.ts';
+import { liveScript, recordedScript, type ScriptStep } from '#presenter/demo/script.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { openSessions } from '#widgets/workbench/scene/cluster-scene.ts';
 
 const { start, steps } = await loadExercise('live-demo', 'en');
 

@@ -1,16 +1,16 @@
 /** The live demo on a slide. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { DemoRestart } from '../../../src/presenter/demo/restart.ts';
-import { LeaderElection } from '../../../src/presenter/sync/leader.ts';
-import { mirrorBrowser } from '../../../src/presenter/sync/mirror-browser.ts';
-import { SlideShow } from '../../../src/presenter/talk/state.ts';
-import { loadExercise } from '../../../src/site/exercises/index.ts';
-import { demoQuestion } from '../../../src/site/presenter/audience-questions.ts';
-import Demo from '../../../src/widgets/activities/demo/Demo.tsx';
-import { outlineOf } from '../../../src/widgets/activities/demo/outline.ts';
-import { pageDemoPlaybacks } from '../../../src/widgets/activities/demo/page-playbacks.ts';
-import { browserOf, showTab } from '../../../src/widgets/workbench/browser.ts';
-import { openScene } from '../../../src/widgets/workbench/scene/page-scenes.ts';
+import { DemoRestart } from '#presenter/demo/restart.ts';
+import { LeaderElection } from '#presenter/sync/leader.ts';
+import { mirrorBrowser } from '#presenter/sync/mirror-browser.ts';
+import { SlideShow } from '#presenter/talk/state.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { demoQuestion } from '#site/presenter/audience-questions.ts';
+import Demo from '#widgets/activities/demo/Demo.tsx';
+import { outlineOf } from '#widgets/activities/demo/outline.ts';
+import { pageDemoPlaybacks } from '#widgets/activities/demo/page-playbacks.ts';
+import { browserOf, showTab } from '#widgets/workbench/browser.ts';
+import { openScene } from '#widgets/workbench/scene/page-scenes.ts';
 import { stubChannels } from '../support/channels.ts';
 import { untilStep } from '../widgets/activities/demo/until-step.ts';
 import { closePage, find, newName, openPage, textsOf, until } from '../widgets/workbench/page.tsx';

@@ -1,11 +1,11 @@
 import { render } from 'preact';
 import { afterEach, describe, expect, it } from 'vitest';
-import { planCluster } from '../../../src/course/models/cluster-planner/plan.ts';
-import BetAnswer from '../../../src/presenter/audience/BetAnswer.tsx';
-import { showCourseQrCodes } from '../../../src/presenter/audience/course-code.tsx';
-import { demoResult } from '../../../src/presenter/demo/demo-result.ts';
-import { destroyedServer } from '../../../src/site/worlds/bet-rows.ts';
-import { EXAMPLES } from '../../../src/widgets/explorables/availability/cluster-planner/settings.ts';
+import { planCluster } from '#course/models/cluster-planner/plan.ts';
+import BetAnswer from '#presenter/audience/BetAnswer.tsx';
+import { showCourseQrCodes } from '#presenter/audience/course-code.tsx';
+import { demoResult } from '#presenter/demo/demo-result.ts';
+import { destroyedServer } from '#site/worlds/bet-rows.ts';
+import { EXAMPLES } from '#widgets/explorables/availability/cluster-planner/settings.ts';
 
 afterEach(() => {
   demoResult.value = undefined;

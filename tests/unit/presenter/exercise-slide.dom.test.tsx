@@ -1,14 +1,14 @@
 /** The link on an exercise slide, which the audience follows. */
 import { render } from 'preact';
 import { afterEach, expect, it } from 'vitest';
-import { caseNumberOf } from '../../../src/course/drill/case-number.ts';
-import { audienceUrlOf } from '../../../src/presenter/audience/audience-url.ts';
-import { type ExerciseTarget, serializeDeck } from '../../../src/presenter/custom/deck.ts';
-import { mountCustomDeck } from '../../../src/presenter/custom/mount.tsx';
-import { customDecks } from '../../../src/presenter/custom/storage.ts';
-import { ticketSummaries } from '../../../src/site/exercises/tickets.ts';
-import Drill from '../../../src/widgets/activities/drill/Drill.tsx';
-import SharedExercise from '../../../src/widgets/activities/shared-exercise/SharedExercise.tsx';
+import { caseNumberOf } from '#course/drill/case-number.ts';
+import { audienceUrlOf } from '#presenter/audience/audience-url.ts';
+import { type ExerciseTarget, serializeDeck } from '#presenter/custom/deck.ts';
+import { mountCustomDeck } from '#presenter/custom/mount.tsx';
+import { customDecks } from '#presenter/custom/storage.ts';
+import { ticketSummaries } from '#site/exercises/tickets.ts';
+import Drill from '#widgets/activities/drill/Drill.tsx';
+import SharedExercise from '#widgets/activities/shared-exercise/SharedExercise.tsx';
 import { SHARED_DRILL } from '../course/exercise/shared-files.ts';
 import { closePage, find, openPage, untilText } from '../widgets/workbench/page.tsx';
 import { addCourseSlides } from './course-slides.ts';

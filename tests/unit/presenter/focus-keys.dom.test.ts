@@ -1,6 +1,6 @@
 import { userEvent } from '@testing-library/user-event';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { onCommandKey } from '../../../src/presenter/talk/keys.ts';
+import { onCommandKey } from '#presenter/talk/keys.ts';
 
 function openTalk(html: string, isTakenOver = false) {
   document.body.innerHTML = html;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { commandOf } from '../../../src/presenter/talk/keys.ts';
+import { commandOf } from '#presenter/talk/keys.ts';
 
 const press = (key: string, more: object = {}, isTyping = false) =>
   commandOf({ key, ctrlKey: false, altKey: false, metaKey: false, shiftKey: false, ...more }, isTyping);

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { LeaderElection } from '../../../src/presenter/sync/leader.ts';
+import { LeaderElection } from '#presenter/sync/leader.ts';
 
 /** Stubs `BroadcastChannel` so that messages between windows arrive only when the returned function is called. */
 function slowWindows(ids) {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { serializeDeck } from '../../../src/presenter/custom/deck.ts';
-import { customTalkName, mountCustomDeck } from '../../../src/presenter/custom/mount.tsx';
-import { customDecks } from '../../../src/presenter/custom/storage.ts';
+import { serializeDeck } from '#presenter/custom/deck.ts';
+import { customTalkName, mountCustomDeck } from '#presenter/custom/mount.tsx';
+import { customDecks } from '#presenter/custom/storage.ts';
 import { addCourseSlides } from './course-slides.ts';
 import { courseSlide } from './short-deck.ts';
 

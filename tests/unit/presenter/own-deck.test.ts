@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { decodeText } from '../../../src/course/files/decode-text.ts';
+import { decodeText } from '#course/files/decode-text.ts';
 import {
   newSlideId,
   totalSeconds,
   withoutSlide,
   withSlideAfter,
   withSlideAt,
-} from '../../../src/presenter/builder/edit.ts';
-import { readSeconds } from '../../../src/presenter/builder/fields.tsx';
-import { runInLink } from '../../../src/presenter/builder/Recorder.tsx';
-import { DECK_FILE, parseDeck, serializeDeck } from '../../../src/presenter/custom/deck.ts';
-import { deckProblemText } from '../../../src/presenter/custom/problem-text.ts';
-import { SlideShow } from '../../../src/presenter/talk/state.ts';
-import { parsePublicAddress, toPublic } from '../../../src/widgets/ui/frame/public-address.ts';
+} from '#presenter/builder/edit.ts';
+import { readSeconds } from '#presenter/builder/fields.tsx';
+import { runInLink } from '#presenter/builder/Recorder.tsx';
+import { DECK_FILE, parseDeck, serializeDeck } from '#presenter/custom/deck.ts';
+import { deckProblemText } from '#presenter/custom/problem-text.ts';
+import { SlideShow } from '#presenter/talk/state.ts';
+import { parsePublicAddress, toPublic } from '#widgets/ui/frame/public-address.ts';
 
 const input = { kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX1' } };
 const step = {

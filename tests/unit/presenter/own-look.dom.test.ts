@@ -1,11 +1,11 @@
 import { beforeEach, expect, it } from 'vitest';
-import { parseDeck, serializeDeck } from '../../../src/presenter/custom/deck.ts';
-import { mountCustomDeck } from '../../../src/presenter/custom/mount.tsx';
-import { customDecks } from '../../../src/presenter/custom/storage.ts';
-import { originalText, textPlacesOf } from '../../../src/presenter/custom/wording.ts';
-import { showPresenterDetails } from '../../../src/presenter/details/show-details.ts';
-import { storePresenter } from '../../../src/presenter/details/stored-details.ts';
-import { numberSlides, slidesOnPage } from '../../../src/presenter/talk/place-slides.ts';
+import { parseDeck, serializeDeck } from '#presenter/custom/deck.ts';
+import { mountCustomDeck } from '#presenter/custom/mount.tsx';
+import { customDecks } from '#presenter/custom/storage.ts';
+import { originalText, textPlacesOf } from '#presenter/custom/wording.ts';
+import { showPresenterDetails } from '#presenter/details/show-details.ts';
+import { storePresenter } from '#presenter/details/stored-details.ts';
+import { numberSlides, slidesOnPage } from '#presenter/talk/place-slides.ts';
 import { courseSlide } from './short-deck.ts';
 
 const slide = (id: string) => `

@@ -1,13 +1,13 @@
 import { beforeEach, expect, it, vi } from 'vitest';
-import { caseKey } from '../../../src/course/quiz/pictures/entry.ts';
-import Builder from '../../../src/presenter/builder/Builder.tsx';
-import { parseDeck, serializeDeck } from '../../../src/presenter/custom/deck.ts';
-import { mountCustomDeck } from '../../../src/presenter/custom/mount.tsx';
-import { loadDeck } from '../../../src/presenter/custom/saved-deck.ts';
-import { customDecks } from '../../../src/presenter/custom/storage.ts';
-import { addQuestionPage } from '../../../src/presenter/print/print-pages.ts';
-import { showRevealed } from '../../../src/presenter/talk/reveals.ts';
-import { builtPictureQuestion, familyCases, pictureEntries } from '../../../src/site/quizzes/pictures.ts';
+import { caseKey } from '#course/quiz/pictures/entry.ts';
+import Builder from '#presenter/builder/Builder.tsx';
+import { parseDeck, serializeDeck } from '#presenter/custom/deck.ts';
+import { mountCustomDeck } from '#presenter/custom/mount.tsx';
+import { loadDeck } from '#presenter/custom/saved-deck.ts';
+import { customDecks } from '#presenter/custom/storage.ts';
+import { addQuestionPage } from '#presenter/print/print-pages.ts';
+import { showRevealed } from '#presenter/talk/reveals.ts';
+import { builtPictureQuestion, familyCases, pictureEntries } from '#site/quizzes/pictures.ts';
 import { serveQuestions } from '../released/questions.ts';
 import {
   fieldOf,

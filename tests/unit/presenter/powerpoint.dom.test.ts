@@ -1,8 +1,8 @@
 import { getContrast } from 'color2k';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, it, vi } from 'vitest';
-import { replaceLocalLinks } from '../../../src/presenter/powerpoint/local-links.ts';
-import { writePowerPoint } from '../../../src/presenter/powerpoint/write-file.ts';
+import { replaceLocalLinks } from '#presenter/powerpoint/local-links.ts';
+import { writePowerPoint } from '#presenter/powerpoint/write-file.ts';
 
 /** The format measures lengths in units of which an inch, or 96 pixels, has 914,400. */
 const UNITS_PER_PIXEL = 9525;

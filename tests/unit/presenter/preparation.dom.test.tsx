@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest';
-import { customDecks } from '../../../src/presenter/custom/storage.ts';
-import { storedPresenter, storePresenter } from '../../../src/presenter/details/stored-details.ts';
-import Preparation from '../../../src/presenter/preparation/Preparation.tsx';
-import { talkInputMode } from '../../../src/widgets/activities/demo/demo-input-mode.ts';
+import { customDecks } from '#presenter/custom/storage.ts';
+import { storedPresenter, storePresenter } from '#presenter/details/stored-details.ts';
+import Preparation from '#presenter/preparation/Preparation.tsx';
+import { talkInputMode } from '#widgets/activities/demo/demo-input-mode.ts';
 import {
   fieldOf,
   fill,
@@ -16,7 +16,7 @@ import {
 } from '../widgets/workbench/page.tsx';
 import { SHORT_DECK } from './short-deck.ts';
 
-vi.mock('../../../src/presenter/powerpoint/powerpoint.ts', () => ({ powerPointOf: () => new Blob([]) }));
+vi.mock('#presenter/powerpoint/powerpoint.ts', () => ({ powerPointOf: () => new Blob([]) }));
 
 function openPreparation(query = ''): void {
   history.replaceState(null, '', `/${query}`);

@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { parsePublicAddress } from '../../../src/widgets/ui/frame/public-address.ts';
+import { parsePublicAddress } from '#widgets/ui/frame/public-address.ts';
 
 const written = globSync('**/*.mdx', { cwd: 'content/docs' }).map((file) =>
   file.replace(/(?:\/?index)?\.mdx$/, '/'),

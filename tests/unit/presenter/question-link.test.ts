@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { questionFragment, questionInFragment } from '../../../src/presenter/audience/question-link.ts';
-import { questionNumberOf } from '../../../src/presenter/custom/questions.ts';
+import { questionFragment, questionInFragment } from '#presenter/audience/question-link.ts';
+import { questionNumberOf } from '#presenter/custom/questions.ts';
 
 it.each(['M1-Q1', 'M4-Q2@2~3', 'M5-P1~pool~{"failed":["sda","sdb"]}'])('a link keeps the key %s', (key) => {
   expect(questionInFragment(questionFragment({ key, number: 2 }))).toEqual({ key, number: 2 });

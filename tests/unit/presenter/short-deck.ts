@@ -1,6 +1,6 @@
 /** A custom deck with one slide of each kind. Tests present, print and export it in place of a long talk. */
-import type { RecordedInput, RecordedStep } from '../../../src/course/demo/recording.ts';
-import { type DeckSlide, serializeDeck } from '../../../src/presenter/custom/deck.ts';
+import type { RecordedInput, RecordedStep } from '#course/demo/recording.ts';
+import { type DeckSlide, serializeDeck } from '#presenter/custom/deck.ts';
 import { SHARED_DRILL } from '../course/exercise/shared-files.ts';
 
 export const MARKUP = '<img src=x onerror="document.title=1"><b>bold</b>';

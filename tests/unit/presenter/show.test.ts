@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { chosenSlides, type SlideInfo, toDeckChoice } from '../../../src/presenter/slides.ts';
-import { SlideShow } from '../../../src/presenter/talk/state.ts';
-import { timingOf } from '../../../src/presenter/talk/timing.ts';
+import { chosenSlides, type SlideInfo, toDeckChoice } from '#presenter/slides.ts';
+import { SlideShow } from '#presenter/talk/state.ts';
+import { timingOf } from '#presenter/talk/timing.ts';
 
 const slide = (id: string, more: Partial<SlideInfo> = {}): SlideInfo => ({
   id,

@@ -2,8 +2,8 @@ import MarkdownIt from 'markdown-it';
 import { Fragment, h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { parseDeck } from '../../../src/presenter/custom/deck.ts';
-import { renderMarkdown } from '../../../src/presenter/custom/markdown.tsx';
+import { parseDeck } from '#presenter/custom/deck.ts';
+import { renderMarkdown } from '#presenter/custom/markdown.tsx';
 
 const images = [{ name: 'büro', alt: 'Two racks', data: 'data:image/png;base64,AAAA' }];
 const html = (children) => render(h(Fragment, null, children));

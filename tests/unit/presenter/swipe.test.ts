@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { swipeOf } from '../../../src/presenter/talk/swipe.ts';
+import { swipeOf } from '#presenter/talk/swipe.ts';
 
 const from = { x: 500, y: 300 };
 

@@ -2,8 +2,8 @@
 import { signal } from '@preact/signals';
 import { userEvent } from '@testing-library/user-event';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { executeCommand, uncoverOnUse } from '../../../src/presenter/talk/commands.ts';
-import { SlideShow } from '../../../src/presenter/talk/state.ts';
+import { executeCommand, uncoverOnUse } from '#presenter/talk/commands.ts';
+import { SlideShow } from '#presenter/talk/state.ts';
 
 const SLIDES = ['one', 'two', 'three'].map((id) => ({ id, reveals: 1 }));
 const MOVES = ['next', 'back', 'skip', 'skip-back', 'first', 'last', 'panic', 'zoom', 'pointer'];

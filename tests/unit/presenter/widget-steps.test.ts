@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { SlideShow } from '../../../src/presenter/talk/state.ts';
+import { SlideShow } from '#presenter/talk/state.ts';
 
 /** Three slides. The second has `reveals` and a widget with three steps, which shows step `at` (-1: other settings). */
 function deck(at: number, reveals = 0) {

@@ -1,9 +1,9 @@
 /** After a login, which leaves only the database, each attempt in an LMS finds its own record again. */
 import { createStore, setMany } from 'idb-keyval';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { parseProgress } from '../../../src/course/progress/format.ts';
-import { readSection } from '../../../src/course/progress/saved-progress.ts';
-import { findLesson } from '../../../src/site/course/course-map.ts';
+import { parseProgress } from '#course/progress/format.ts';
+import { readSection } from '#course/progress/saved-progress.ts';
+import { findLesson } from '#site/course/course-map.ts';
 import { launch, PROGRESS_KEY, prepareWindow } from '../site/lms/launch-page.ts';
 import { OPENED } from './opened.ts';
 

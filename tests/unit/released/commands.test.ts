@@ -3,9 +3,9 @@ import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { COMMANDS } from '#cli/commands.ts';
+import { EXAMPLE } from '#widgets/activities/my-cluster/example.ts';
 import manifest from '../../../package.json' with { type: 'json' };
-import { COMMANDS } from '../../../src/cli/commands.ts';
-import { EXAMPLE } from '../../../src/widgets/activities/my-cluster/example.ts';
 import released from '../../released/commands.json' with { type: 'json' };
 
 const run = async (name: string, args: readonly string[]) => (await COMMANDS[name].load())(args);

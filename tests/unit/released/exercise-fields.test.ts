@@ -1,7 +1,7 @@
 /** Whatever an author could write in a released exercise file can still be written. */
 import { expect, it } from 'vitest';
+import { CHECKS } from '#course/exercise/checks/index.ts';
 import schema from '../../../labs/exercise.schema.json' with { type: 'json' };
-import { CHECKS } from '../../../src/course/exercise/checks/index.ts';
 import { releasedEntries, releasedLines } from '../../released/samples.ts';
 import { schemaFields } from '../support/schema-fields.ts';
 

@@ -1,9 +1,6 @@
 /** The exercises that trainers saved still have their texts and build their cluster. */
 import { test } from 'vitest';
-import {
-  bindStandalone,
-  readStandaloneExercise,
-} from '../../../src/course/make-exercise/standalone-exercise.ts';
+import { bindStandalone, readStandaloneExercise } from '#course/make-exercise/standalone-exercise.ts';
 import { openLab } from '../labs/learner.ts';
 import { OPENED } from './opened.ts';
 import { answersOf, expectTexts, withoutMarkup } from './support.ts';

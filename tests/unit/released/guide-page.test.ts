@@ -1,12 +1,12 @@
 /** A guide's page that was written as the manual says is played, and a spelling that it does not show is refused. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { withGuideParts } from '../../../src/site/build/guide-source.ts';
-import { loadGuide } from '../../../src/site/how-to/files.ts';
-import { readPage } from '../../../src/site/how-to/read-page.ts';
-import { formerKeysOf } from '../../../src/site/how-to/setup.ts';
-import { withVerifyText } from '../../../src/site/how-to/verify.ts';
-import { playVariant } from '../../../tools/exercise/matrix.ts';
+import { withGuideParts } from '#site/build/guide-source.ts';
+import { loadGuide } from '#site/how-to/files.ts';
+import { readPage } from '#site/how-to/read-page.ts';
+import { formerKeysOf } from '#site/how-to/setup.ts';
+import { withVerifyText } from '#site/how-to/verify.ts';
+import { playVariant } from '#tools/exercise/matrix.ts';
 
 const PAGE = readFileSync('tests/released/manual/guide-page.txt', 'utf8');
 

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { itemsOf } from '../../../src/course/how-to/outline.ts';
-import { loadGuide } from '../../../src/site/how-to/files.ts';
-import { setupOfGuide } from '../../../src/site/how-to/setup.ts';
+import { itemsOf } from '#course/how-to/outline.ts';
+import { loadGuide } from '#site/how-to/files.ts';
+import { setupOfGuide } from '#site/how-to/setup.ts';
 import { releasedEntries } from '../../released/samples.ts';
 
 const FILE = 'labs/how-to/former-keys.yaml';

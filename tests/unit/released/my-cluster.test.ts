@@ -1,7 +1,7 @@
 import { test } from 'vitest';
-import { assess } from '../../../src/my-cluster/sentences/report-text.ts';
-import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
-import { decodeCluster } from '../../../src/widgets/activities/my-cluster/share-link.ts';
+import { assess } from '#my-cluster/sentences/report-text.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
+import { decodeCluster } from '#widgets/activities/my-cluster/share-link.ts';
 import { fieldsOf } from '../../released/samples.ts';
 import { OPENED } from './opened.ts';
 import { expectTexts } from './support.ts';

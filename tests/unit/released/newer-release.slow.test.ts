@@ -3,15 +3,15 @@
  * that release, and also repeats the tests of released runs and hand-ins with it.
  */
 import { expect, test } from 'vitest';
-import { readAssignment } from '../../../src/course/assignment/assignment.ts';
-import { readStandaloneExercise } from '../../../src/course/make-exercise/standalone-exercise.ts';
-import { outcomeOf } from '../../../src/course/run/outcome.ts';
-import { decodeRun, encodeRun } from '../../../src/course/run/saved-run.ts';
-import { simulationOf } from '../../../src/course/start/simulation.ts';
-import { toStart } from '../../../src/course/start/start.ts';
-import { presets } from '../../../src/simulator/scenarios/presets.ts';
-import { RELEASES } from '../../../src/simulator/scenarios/releases.ts';
-import { readReleased } from '../../../src/site/exercises/revisions.ts';
+import { readAssignment } from '#course/assignment/assignment.ts';
+import { readStandaloneExercise } from '#course/make-exercise/standalone-exercise.ts';
+import { outcomeOf } from '#course/run/outcome.ts';
+import { decodeRun, encodeRun } from '#course/run/saved-run.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { toStart } from '#course/start/start.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
+import { RELEASES } from '#simulator/scenarios/releases.ts';
+import { readReleased } from '#site/exercises/revisions.ts';
 import { ALL_SAMPLES, fieldsOf, LINKS, readTrainerFile } from '../../released/samples.ts';
 import { openRun } from '../course/run/open-run.ts';
 

@@ -1,39 +1,34 @@
 /** Samples in the widget of their page, with the texts and settings that a browser test would look for. */
 import { fireEvent, render } from '@testing-library/preact/pure';
 import { afterEach, expect, test, vi } from 'vitest';
-import { BLOCKS } from '../../../src/course/exam/blueprint.ts';
-import { formatProgress } from '../../../src/course/progress/format.ts';
-import { SHORT_COURSE_QUIZ } from '../../../src/course/progress/short-course.ts';
-import { MODULE_QUIZ_SIZE, SHORT_COURSE_QUIZ_SIZE } from '../../../src/course/quiz/draw.ts';
-import {
-  COURSE,
-  PARTS,
-  PLACEMENT_QUESTIONS,
-  SHORT_COURSE_LESSONS,
-} from '../../../src/site/course/course-map.ts';
-import { courseOutline } from '../../../src/site/course/progress-outline.ts';
-import { ticketSummaries } from '../../../src/site/exercises/tickets.ts';
-import { localBank } from '../../../src/site/quizzes/bank.ts';
-import { partQuizzes } from '../../../src/site/quizzes/part-quizzes.ts';
-import { placementModules } from '../../../src/site/quizzes/placement.ts';
-import { practiceCatalog } from '../../../src/site/quizzes/practice.ts';
-import DrillList from '../../../src/widgets/activities/drill/DrillList.tsx';
-import Exam from '../../../src/widgets/activities/exam/Exam.tsx';
-import Calculator from '../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
-import ClusterPlanner from '../../../src/widgets/explorables/availability/cluster-planner/ClusterPlanner.tsx';
-import CapacityCalculator from '../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
-import ExpansionGame from '../../../src/widgets/explorables/zfs/expand-pool/ExpansionGame.tsx';
-import FromAToB from '../../../src/widgets/explorables/zfs/expand-pool/FromAToB.tsx';
-import RemoveCheck from '../../../src/widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
-import Placement from '../../../src/widgets/study/placement/Placement.tsx';
-import Practice from '../../../src/widgets/study/practice/Practice.tsx';
-import Progress from '../../../src/widgets/study/progress/Progress.tsx';
-import PartQuizzes from '../../../src/widgets/study/quiz/PartQuizzes.tsx';
-import Quiz from '../../../src/widgets/study/quiz/Quiz.tsx';
-import { adoptParts, writeAnchor } from '../../../src/widgets/ui/frame/address.ts';
-import { parseFragment } from '../../../src/widgets/ui/frame/fragment.ts';
-import { localBackend } from '../../../src/widgets/ui/progress/backend.ts';
-import { progressStore } from '../../../src/widgets/ui/progress/store.ts';
+import { BLOCKS } from '#course/exam/blueprint.ts';
+import { formatProgress } from '#course/progress/format.ts';
+import { SHORT_COURSE_QUIZ } from '#course/progress/short-course.ts';
+import { MODULE_QUIZ_SIZE, SHORT_COURSE_QUIZ_SIZE } from '#course/quiz/draw.ts';
+import { COURSE, PARTS, PLACEMENT_QUESTIONS, SHORT_COURSE_LESSONS } from '#site/course/course-map.ts';
+import { courseOutline } from '#site/course/progress-outline.ts';
+import { ticketSummaries } from '#site/exercises/tickets.ts';
+import { localBank } from '#site/quizzes/bank.ts';
+import { partQuizzes } from '#site/quizzes/part-quizzes.ts';
+import { placementModules } from '#site/quizzes/placement.ts';
+import { practiceCatalog } from '#site/quizzes/practice.ts';
+import DrillList from '#widgets/activities/drill/DrillList.tsx';
+import Exam from '#widgets/activities/exam/Exam.tsx';
+import Calculator from '#widgets/explorables/availability/calculator/Calculator.tsx';
+import ClusterPlanner from '#widgets/explorables/availability/cluster-planner/ClusterPlanner.tsx';
+import CapacityCalculator from '#widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
+import ExpansionGame from '#widgets/explorables/zfs/expand-pool/ExpansionGame.tsx';
+import FromAToB from '#widgets/explorables/zfs/expand-pool/FromAToB.tsx';
+import RemoveCheck from '#widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
+import Placement from '#widgets/study/placement/Placement.tsx';
+import Practice from '#widgets/study/practice/Practice.tsx';
+import Progress from '#widgets/study/progress/Progress.tsx';
+import PartQuizzes from '#widgets/study/quiz/PartQuizzes.tsx';
+import Quiz from '#widgets/study/quiz/Quiz.tsx';
+import { adoptParts, writeAnchor } from '#widgets/ui/frame/address.ts';
+import { parseFragment } from '#widgets/ui/frame/fragment.ts';
+import { localBackend } from '#widgets/ui/progress/backend.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 import { readSettings, readText, squeeze, wantedSettings } from '../../released/read-page.ts';
 import { madeAt, pathOf } from '../../released/samples.ts';
 import { OPENED } from './opened.ts';

@@ -1,9 +1,9 @@
 /** What learners finished in a released version stays finished on the path. */
 import { expect, test } from 'vitest';
-import { finishedStops } from '../../../src/course/progress/learning-path.ts';
-import { nextStep } from '../../../src/course/progress/next-step.ts';
-import { readSection } from '../../../src/course/progress/saved-progress.ts';
-import { coursePath } from '../../../src/site/course/course-path.ts';
+import { finishedStops } from '#course/progress/learning-path.ts';
+import { nextStep } from '#course/progress/next-step.ts';
+import { readSection } from '#course/progress/saved-progress.ts';
+import { coursePath } from '#site/course/course-path.ts';
 import { ALL_SAMPLES } from '../../released/samples.ts';
 import { recordOf } from './support.ts';
 

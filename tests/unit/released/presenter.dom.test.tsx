@@ -1,9 +1,9 @@
 /** A presenter's decks and details, read from the storage keys and files of each release. */
 import { expect, test } from 'vitest';
-import { parseDeck } from '../../../src/presenter/custom/deck.ts';
-import { loadDeck } from '../../../src/presenter/custom/saved-deck.ts';
-import { deckIdFromUrl } from '../../../src/presenter/custom/storage.ts';
-import { storedPresenter } from '../../../src/presenter/details/stored-details.ts';
+import { parseDeck } from '#presenter/custom/deck.ts';
+import { loadDeck } from '#presenter/custom/saved-deck.ts';
+import { deckIdFromUrl } from '#presenter/custom/storage.ts';
+import { storedPresenter } from '#presenter/details/stored-details.ts';
 import type { Sample } from '../../released/samples.ts';
 import { OPENED } from './opened.ts';
 import { expectTexts, withoutMarkup } from './support.ts';

@@ -1,7 +1,7 @@
 /** Stands in for the server from which widgets fetch their questions. */
-import { localBank, retiredBank } from '../../../src/site/quizzes/bank.ts';
-import { familyCases, pictureEntries } from '../../../src/site/quizzes/pictures.ts';
-import { cardFaces } from '../../../src/site/quizzes/practice.ts';
+import { localBank, retiredBank } from '#site/quizzes/bank.ts';
+import { familyCases, pictureEntries } from '#site/quizzes/pictures.ts';
+import { cardFaces } from '#site/quizzes/practice.ts';
 
 function contentOf(file: string, lang) {
   if (file === 'pictures')

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { parseCardHistory } from '../../../src/course/cards/saved-cards.ts';
-import { migrate } from '../../../src/course/progress/migrate.ts';
-import { readSection } from '../../../src/course/progress/saved-progress.ts';
-import { byKey } from '../../../src/course/quiz/local-bank.ts';
-import { currentQuestionId, wrongIds } from '../../../src/course/quiz/round.ts';
-import { parseRound, withKnownQuestions } from '../../../src/course/quiz/saved-round.ts';
-import { retiredBank } from '../../../src/site/quizzes/bank.ts';
+import { parseCardHistory } from '#course/cards/saved-cards.ts';
+import { migrate } from '#course/progress/migrate.ts';
+import { readSection } from '#course/progress/saved-progress.ts';
+import { byKey } from '#course/quiz/local-bank.ts';
+import { currentQuestionId, wrongIds } from '#course/quiz/round.ts';
+import { parseRound, withKnownQuestions } from '#course/quiz/saved-round.ts';
+import { retiredBank } from '#site/quizzes/bank.ts';
 import { OPENED } from './opened.ts';
 
 const RETIRED = { de: byKey(retiredBank('de')), en: byKey(retiredBank('en')) };

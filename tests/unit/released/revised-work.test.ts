@@ -1,14 +1,14 @@
 /** Work that 0.4.0 stored with a revision and an outcome continues, is handed in and gets the same verdicts. */
 import { expect, test } from 'vitest';
-import { ASSIGNMENT_FILE, assignmentId, readAssignment } from '../../../src/course/assignment/assignment.ts';
-import { collectHandIn } from '../../../src/course/assignment/collect.ts';
-import { readHandIn, writeHandIn } from '../../../src/course/assignment/hand-in.ts';
-import { progressOf } from '../../../src/course/assignment/task-progress.ts';
-import { runSync } from '../../../src/course/base/task.ts';
-import { unpackFile } from '../../../src/course/files/packed.ts';
-import { readEntry } from '../../../src/course/progress/saved-progress.ts';
-import { ownVerdictOf } from '../../../src/widgets/activities/assignment/learner/OwnGrader.tsx';
-import { loadExercise } from '../../../src/widgets/workbench/exercises.ts';
+import { ASSIGNMENT_FILE, assignmentId, readAssignment } from '#course/assignment/assignment.ts';
+import { collectHandIn } from '#course/assignment/collect.ts';
+import { readHandIn, writeHandIn } from '#course/assignment/hand-in.ts';
+import { progressOf } from '#course/assignment/task-progress.ts';
+import { runSync } from '#course/base/task.ts';
+import { unpackFile } from '#course/files/packed.ts';
+import { readEntry } from '#course/progress/saved-progress.ts';
+import { ownVerdictOf } from '#widgets/activities/assignment/learner/OwnGrader.tsx';
+import { loadExercise } from '#widgets/workbench/exercises.ts';
 import { FOURTH_RELEASE, fieldsOf } from '../../released/samples.ts';
 import { gradeClass } from '../course/assignment/grading.ts';
 import { openLab } from '../labs/learner.ts';

@@ -1,13 +1,10 @@
 import { expect, test } from 'vitest';
-import { parseCase } from '../../../src/course/drill/case-number.ts';
-import { incidentOf } from '../../../src/course/drill/incident.ts';
-import { simulationOf } from '../../../src/course/start/simulation.ts';
-import { isEventOfType } from '../../../src/simulator/story/event-steps.ts';
-import { loadTickets } from '../../../src/site/exercises/tickets.ts';
-import {
-  decodeZfsSandboxStart,
-  startWithZfsSandbox,
-} from '../../../src/widgets/workbench/scene/zfs-sandbox-link.ts';
+import { parseCase } from '#course/drill/case-number.ts';
+import { incidentOf } from '#course/drill/incident.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { isEventOfType } from '#simulator/story/event-steps.ts';
+import { loadTickets } from '#site/exercises/tickets.ts';
+import { decodeZfsSandboxStart, startWithZfsSandbox } from '#widgets/workbench/scene/zfs-sandbox-link.ts';
 import { fieldsOf, linkedWidget, type Sample } from '../../released/samples.ts';
 import { openRun } from '../course/run/open-run.ts';
 import { OPENED } from './opened.ts';

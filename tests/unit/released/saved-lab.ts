@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
-import { revisionIn } from '../../../src/course/exercise/revision.ts';
-import { CATALOG, labName } from '../../../src/site/exercises/index.ts';
-import type { Fields } from '../../../src/widgets/ui/frame/fragment.ts';
-import { loadExercise } from '../../../src/widgets/workbench/exercises.ts';
+import { revisionIn } from '#course/exercise/revision.ts';
+import { CATALOG, labName } from '#site/exercises/index.ts';
+import type { Fields } from '#widgets/ui/frame/fragment.ts';
+import { loadExercise } from '#widgets/workbench/exercises.ts';
 import type { Sample } from '../../released/samples.ts';
 import { openLab } from '../labs/learner.ts';
 

@@ -1,8 +1,8 @@
 /** Stored runs refer to a setup by name, so it must keep leading to the same state at the same time. */
 import { expect, test } from 'vitest';
-import { outcomeOf } from '../../../src/course/run/outcome.ts';
-import { loadSimulation } from '../../../src/course/start/simulation.ts';
-import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
+import { outcomeOf } from '#course/run/outcome.ts';
+import { loadSimulation } from '#course/start/simulation.ts';
+import { loadExercise, loadSetup } from '#site/exercises/index.ts';
 import setups from '../../released/setups.json' with { type: 'json' };
 
 async function startOf(name) {

@@ -1,16 +1,16 @@
 /** The ids that users' records, decks and assignments hold still resolve. */
 import { expect, test } from 'vitest';
-import { LANGUAGES } from '../../../src/i18n/language.ts';
-import { slidesOfParts, totalSeconds } from '../../../src/presenter/slides.ts';
-import { slideSources } from '../../../src/site/build/slides.ts';
-import { findLesson } from '../../../src/site/course/course-map.ts';
-import { currentLessonPage } from '../../../src/site/course/merged-lessons.ts';
-import { plannedSlide } from '../../../src/site/presenter/planned-slide.ts';
-import { localBank, retiredBank } from '../../../src/site/quizzes/bank.ts';
-import { builtPictureQuestion } from '../../../src/site/quizzes/pictures.ts';
-import { cardFaces } from '../../../src/site/quizzes/practice.ts';
-import { workshopSlots } from '../../../src/site/workshop/plan.ts';
-import { checkTimetableSlides } from '../../../src/site/workshop/timetable.ts';
+import { LANGUAGES } from '#i18n/language.ts';
+import { slidesOfParts, totalSeconds } from '#presenter/slides.ts';
+import { slideSources } from '#site/build/slides.ts';
+import { findLesson } from '#site/course/course-map.ts';
+import { currentLessonPage } from '#site/course/merged-lessons.ts';
+import { plannedSlide } from '#site/presenter/planned-slide.ts';
+import { localBank, retiredBank } from '#site/quizzes/bank.ts';
+import { builtPictureQuestion } from '#site/quizzes/pictures.ts';
+import { cardFaces } from '#site/quizzes/practice.ts';
+import { workshopSlots } from '#site/workshop/plan.ts';
+import { checkTimetableSlides } from '#site/workshop/timetable.ts';
 import { ALL_SAMPLES, releasedIds } from '../../released/samples.ts';
 
 test('each lesson is in the course, or has a successor', () => {

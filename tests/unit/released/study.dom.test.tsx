@@ -1,15 +1,15 @@
 /** The flash cards and the bet, from the storage keys of each release. */
 import { render } from '@testing-library/preact/pure';
 import { afterEach, expect, test, vi } from 'vitest';
-import { dueCards } from '../../../src/course/cards/due.ts';
-import { candidatesOf } from '../../../src/course/practice/candidates.ts';
-import { faceIdOf, isCardId } from '../../../src/course/practice/catalog.ts';
-import { moduleOfKey } from '../../../src/course/quiz/key.ts';
-import { cardFaces, practiceCatalog } from '../../../src/site/quizzes/practice.ts';
-import BetWidget from '../../../src/widgets/study/bet/Bet.tsx';
-import { loadQuestions } from '../../../src/widgets/study/quiz/load-bank.ts';
-import { localBackend } from '../../../src/widgets/ui/progress/backend.ts';
-import { progressStore } from '../../../src/widgets/ui/progress/store.ts';
+import { dueCards } from '#course/cards/due.ts';
+import { candidatesOf } from '#course/practice/candidates.ts';
+import { faceIdOf, isCardId } from '#course/practice/catalog.ts';
+import { moduleOfKey } from '#course/quiz/key.ts';
+import { cardFaces, practiceCatalog } from '#site/quizzes/practice.ts';
+import BetWidget from '#widgets/study/bet/Bet.tsx';
+import { loadQuestions } from '#widgets/study/quiz/load-bank.ts';
+import { localBackend } from '#widgets/ui/progress/backend.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 import { squeeze } from '../../released/read-page.ts';
 import { madeAt, type Sample } from '../../released/samples.ts';
 import { OPENED } from './opened.ts';

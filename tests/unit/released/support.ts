@@ -1,12 +1,12 @@
 /** What the tests of samples share: a sample's record, and the comparison with what it must keep. */
 import { expect } from 'vitest';
-import { parseProgress } from '../../../src/course/progress/format.ts';
-import { withSuccessors } from '../../../src/course/progress/merged-lessons.ts';
-import { migrate } from '../../../src/course/progress/migrate.ts';
-import { EMPTY_PROGRESS } from '../../../src/course/progress/saved-progress.ts';
-import { withSummary } from '../../../src/course/progress/summary.ts';
-import type { ShellWorld } from '../../../src/shell/types.ts';
-import { recordSuccessors } from '../../../src/site/course/merged-lessons.ts';
+import { parseProgress } from '#course/progress/format.ts';
+import { withSuccessors } from '#course/progress/merged-lessons.ts';
+import { migrate } from '#course/progress/migrate.ts';
+import { EMPTY_PROGRESS } from '#course/progress/saved-progress.ts';
+import { withSummary } from '#course/progress/summary.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { recordSuccessors } from '#site/course/merged-lessons.ts';
 import { listedHosts, type Sample } from '../../released/samples.ts';
 
 /** The record that a page has after it has read the sample's storage, file or SCORM summary. */

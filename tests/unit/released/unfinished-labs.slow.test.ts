@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { revisionIn } from '../../../src/course/exercise/revision.ts';
-import { loadExercise } from '../../../src/site/exercises/index.ts';
+import { revisionIn } from '#course/exercise/revision.ts';
+import { loadExercise } from '#site/exercises/index.ts';
 import runs from '../../released/unfinished-labs.json' with { type: 'json' };
 import { openLab } from '../labs/learner.ts';
 

@@ -1,40 +1,37 @@
 import { expect, test } from 'vitest';
-import { presetDesigns } from '../../../src/course/models/capacity-calculator/presets.ts';
-import { LEVEL_IDS } from '../../../src/course/models/expand-pool/levels.ts';
-import { puzzles } from '../../../src/course/models/expand-pool/plan-request.ts';
-import { diskCatalogue } from '../../../src/course/models/pool-setup/design.ts';
-import { brokenParts, SAFEGUARDS } from '../../../src/course/models/shop-game/game.ts';
-import { diagramCodec } from '../../../src/widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
-import { presetDiagrams } from '../../../src/widgets/explorables/availability/block-diagram/presets.ts';
-import {
-  calculatorCodec,
-  calculatorPresets,
-} from '../../../src/widgets/explorables/availability/calculator/settings.ts';
-import { plannerCodec } from '../../../src/widgets/explorables/availability/cluster-planner/settings.ts';
-import { rulerCodec } from '../../../src/widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
+import { presetDesigns } from '#course/models/capacity-calculator/presets.ts';
+import { LEVEL_IDS } from '#course/models/expand-pool/levels.ts';
+import { puzzles } from '#course/models/expand-pool/plan-request.ts';
+import { diskCatalogue } from '#course/models/pool-setup/design.ts';
+import { brokenParts, SAFEGUARDS } from '#course/models/shop-game/game.ts';
+import { diagramCodec } from '#widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
+import { presetDiagrams } from '#widgets/explorables/availability/block-diagram/presets.ts';
+import { calculatorCodec, calculatorPresets } from '#widgets/explorables/availability/calculator/settings.ts';
+import { plannerCodec } from '#widgets/explorables/availability/cluster-planner/settings.ts';
+import { rulerCodec } from '#widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
 import {
   timelineCodec,
   timelinePresets,
-} from '../../../src/widgets/explorables/availability/outage-timeline/settings.ts';
-import { yearsCodec } from '../../../src/widgets/explorables/availability/thousand-years/settings.ts';
+} from '#widgets/explorables/availability/outage-timeline/settings.ts';
+import { yearsCodec } from '#widgets/explorables/availability/thousand-years/settings.ts';
 import {
   comparisonCodec,
   presetSettings,
-} from '../../../src/widgets/explorables/availability/three-architectures/settings.ts';
-import { codecFor as cephCodec } from '../../../src/widgets/explorables/cluster/ceph/settings.ts';
-import { codec as migrationCodec } from '../../../src/widgets/explorables/cluster/migration/settings.ts';
-import { codecFor as votesCodec } from '../../../src/widgets/explorables/cluster/quorum/settings.ts';
-import { codec as replicationCodec } from '../../../src/widgets/explorables/cluster/replication/settings.ts';
-import { capacityCodec } from '../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
-import { planCodec } from '../../../src/widgets/explorables/zfs/expand-pool/plan-link.ts';
-import { REMOVALS, removalCodec } from '../../../src/widgets/explorables/zfs/expand-pool/removal-link.ts';
-import { fillCodec } from '../../../src/widgets/explorables/zfs/fill-level/settings.ts';
-import { decodePool, encodePool } from '../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
-import { codec as rebuildCodec } from '../../../src/widgets/explorables/zfs/rebuild-risk/settings.ts';
-import { GAME_ANCHOR, GAME_CODEC } from '../../../src/widgets/figures/shop-game/link.ts';
-import { gameTexts } from '../../../src/widgets/figures/shop-game/texts.ts';
-import { type Fields, trimPunctuation } from '../../../src/widgets/ui/frame/fragment.ts';
-import type { SettingsCodec } from '../../../src/widgets/ui/frame/useLinkedSettings.ts';
+} from '#widgets/explorables/availability/three-architectures/settings.ts';
+import { codecFor as cephCodec } from '#widgets/explorables/cluster/ceph/settings.ts';
+import { codec as migrationCodec } from '#widgets/explorables/cluster/migration/settings.ts';
+import { codecFor as votesCodec } from '#widgets/explorables/cluster/quorum/settings.ts';
+import { codec as replicationCodec } from '#widgets/explorables/cluster/replication/settings.ts';
+import { capacityCodec } from '#widgets/explorables/zfs/capacity-calculator/settings.ts';
+import { planCodec } from '#widgets/explorables/zfs/expand-pool/plan-link.ts';
+import { REMOVALS, removalCodec } from '#widgets/explorables/zfs/expand-pool/removal-link.ts';
+import { fillCodec } from '#widgets/explorables/zfs/fill-level/settings.ts';
+import { decodePool, encodePool } from '#widgets/explorables/zfs/pool-setup/pool-link.ts';
+import { codec as rebuildCodec } from '#widgets/explorables/zfs/rebuild-risk/settings.ts';
+import { GAME_ANCHOR, GAME_CODEC } from '#widgets/figures/shop-game/link.ts';
+import { gameTexts } from '#widgets/figures/shop-game/texts.ts';
+import { type Fields, trimPunctuation } from '#widgets/ui/frame/fragment.ts';
+import type { SettingsCodec } from '#widgets/ui/frame/useLinkedSettings.ts';
 import { ANCHORS, fieldsOf, linkedWidget, SEVENTH_RELEASE, samplesOf } from '../../released/samples.ts';
 import { gameCodec } from '../widgets/explorables/zfs/expand-pool/opened-tool.ts';
 import { OPENED } from './opened.ts';

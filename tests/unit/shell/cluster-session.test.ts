@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { shellDefinition } from '../../../src/shell/simulation.ts';
-import type { ShellWorld } from '../../../src/shell/types.ts';
-import type { SimulationDefinition } from '../../../src/simulator/kernel/simulation.ts';
-import { Simulation } from '../../../src/simulator/kernel/simulation.ts';
+import { shellDefinition } from '#shell/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { SimulationDefinition } from '#simulator/kernel/simulation.ts';
+import { Simulation } from '#simulator/kernel/simulation.ts';
 
 let definition: SimulationDefinition<ShellWorld>;
 beforeAll(() => {

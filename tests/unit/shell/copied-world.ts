@@ -1,10 +1,10 @@
 /**
  * Helpers that run the same inputs in two ways: uninterrupted, and resumed from a copy of the World after each step.
  */
-import type { ShellWorld } from '../../../src/shell/types.ts';
-import { createEngine, type Engine } from '../../../src/simulator/kernel/engine.ts';
-import type { SimulationDefinition } from '../../../src/simulator/kernel/simulation.ts';
-import type { Input } from '../../../src/simulator/kernel/types.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { createEngine, type Engine } from '#simulator/kernel/engine.ts';
+import type { SimulationDefinition } from '#simulator/kernel/simulation.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 
 /** An input, including `advance`, which lets time pass. */
 export type InputStep = Input;

@@ -1,6 +1,6 @@
 /** The forecast of a guest's recovery matches what the simulation then does. */
 import { describe, expect, it } from 'vitest';
-import { type Forecast, forecast } from '../../../src/shell/forecast.ts';
+import { type Forecast, forecast } from '#shell/forecast.ts';
 import { Console } from './programs/system/console.ts';
 
 function runForecast(terminal: Console, ...vmids: readonly string[]): Forecast {

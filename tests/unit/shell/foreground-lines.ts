@@ -1,6 +1,6 @@
 /** Generators of random input for several terminals, with long-running foreground programs. */
 import * as fc from 'fast-check';
-import type { Input } from '../../../src/simulator/kernel/types.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import { terminalInput } from './command-lines.ts';
 
 const program = fc.constantFrom(

@@ -1,14 +1,10 @@
 /** Any moment of a run can be restored, by copying or rewinding, whatever runs in the foreground. */
 import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { shellDefinition } from '../../../src/shell/simulation.ts';
-import type { ShellWorld } from '../../../src/shell/types.ts';
-import {
-  type Journal,
-  Simulation,
-  type SimulationDefinition,
-} from '../../../src/simulator/kernel/simulation.ts';
-import type { Input } from '../../../src/simulator/kernel/types.ts';
+import { shellDefinition } from '#shell/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { type Journal, Simulation, type SimulationDefinition } from '#simulator/kernel/simulation.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import { testSeed } from '../../seed.ts';
 import { runUninterrupted, runWithCopies } from './copied-world.ts';
 import { logins, randomInput } from './foreground-lines.ts';

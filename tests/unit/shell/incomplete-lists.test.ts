@@ -4,9 +4,9 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { startSimulation } from '../../../src/shell/simulation.ts';
-import { presets } from '../../../src/simulator/scenarios/presets.ts';
-import { zfsSandboxSpec } from '../../../src/simulator/scenarios/zfs-sandbox.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
+import { zfsSandboxSpec } from '#simulator/scenarios/zfs-sandbox.ts';
 import { play } from './damage/play.ts';
 import { Console } from './programs/system/console.ts';
 

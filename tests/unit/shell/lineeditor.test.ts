@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { completeLine } from '../../../src/shell/lineeditor/completion.ts';
-import { searchLabel } from '../../../src/shell/lineeditor/history.ts';
-import { EMPTY_LINE, type Line } from '../../../src/shell/lineeditor/line.ts';
-import { type Effect, pressKey } from '../../../src/shell/lineeditor/press-key.ts';
+import { completeLine } from '#shell/lineeditor/completion.ts';
+import { searchLabel } from '#shell/lineeditor/history.ts';
+import { EMPTY_LINE, type Line } from '#shell/lineeditor/line.ts';
+import { type Effect, pressKey } from '#shell/lineeditor/press-key.ts';
 import { TestShell } from './small-world.ts';
 
 const HISTORY = ['pvecm status', 'ls /etc', 'pvecm nodes'];

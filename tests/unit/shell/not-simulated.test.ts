@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { expandNames } from '../../../src/shell/not-simulated.ts';
-import { smartctl } from '../../../src/shell/programs/block/smartctl.ts';
-import { isUnsimulatedFile } from '../../../src/shell/unsimulated-files.ts';
+import { expandNames } from '#shell/not-simulated.ts';
+import { smartctl } from '#shell/programs/block/smartctl.ts';
+import { isUnsimulatedFile } from '#shell/unsimulated-files.ts';
 import { Console } from './programs/system/console.ts';
 
 describe('what the simulator lacks', () => {

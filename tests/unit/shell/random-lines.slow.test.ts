@@ -4,9 +4,9 @@
  */
 import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { shellDefinition } from '../../../src/shell/simulation.ts';
-import type { ShellWorld } from '../../../src/shell/types.ts';
-import { Simulation, type SimulationDefinition } from '../../../src/simulator/kernel/simulation.ts';
+import { shellDefinition } from '#shell/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { Simulation, type SimulationDefinition } from '#simulator/kernel/simulation.ts';
 import { testSeed } from '../../seed.ts';
 import { terminalInput } from './command-lines.ts';
 

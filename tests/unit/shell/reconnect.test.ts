@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { startSimulation } from '../../../src/shell/simulation.ts';
+import { startSimulation } from '#shell/simulation.ts';
 
 const LOGIN = { kind: 'shell.open', session: 'PMX1', host: 'PMX1' } as const;
 

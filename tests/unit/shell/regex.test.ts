@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { backtrackingRegex } from '../../../src/shell/regex/backtracking.ts';
+import { backtrackingRegex } from '#shell/regex/backtracking.ts';
 import { Console } from './programs/system/console.ts';
 
 const terminal = new Console();

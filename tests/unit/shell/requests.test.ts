@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { taskLog, tasksOfNode } from '../../../src/shell/api/tasks.ts';
-import { requestOutput, requestText } from '../../../src/shell/requests.ts';
+import { taskLog, tasksOfNode } from '#shell/api/tasks.ts';
+import { requestOutput, requestText } from '#shell/requests.ts';
 import { openClicker } from '../course/web-interface/clicker.ts';
 
 async function open(cluster = 'pair', setup = '') {

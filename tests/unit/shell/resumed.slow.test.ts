@@ -1,8 +1,8 @@
 /** A foreground program continues identically in a copy of the World. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { shellDefinition } from '../../../src/shell/simulation.ts';
-import type { ShellWorld } from '../../../src/shell/types.ts';
-import type { SimulationDefinition } from '../../../src/simulator/kernel/simulation.ts';
+import { shellDefinition } from '#shell/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { SimulationDefinition } from '#simulator/kernel/simulation.ts';
 import { type InputStep, runUninterrupted, runWithCopies } from './copied-world.ts';
 
 /** Not a divisor of a second, so that copies fall before, between and after the programs' once-per-second actions. */

@@ -1,6 +1,6 @@
 /** A restored World continues exactly like the original, down to the location of each ZFS block. */
 import { expect, test } from 'vitest';
-import { shellDefinition } from '../../../src/shell/simulation.ts';
+import { shellDefinition } from '#shell/simulation.ts';
 import { type InputStep, runUninterrupted, runWithCopies } from './copied-world.ts';
 
 test('a rewound pool allocates the same blocks as an uninterrupted one', () => {

@@ -1,20 +1,20 @@
 /** Two Proxmox VE hosts and a witness that are up, with files and shells but without a cluster. */
 
-import { programs } from '../../../src/shell/programs/index.ts';
-import { emptyShellState, shellSubsystem } from '../../../src/shell/session/subsystem.ts';
-import type { ShellWorld } from '../../../src/shell/types.ts';
-import { emptyGuestsState } from '../../../src/simulator/guests/subsystem.ts';
-import { emptyHaState } from '../../../src/simulator/ha/live/subsystem.ts';
-import type { Host } from '../../../src/simulator/hardware/types.ts';
-import { emptyKernelWorld } from '../../../src/simulator/kernel/engine.ts';
-import { cloneWorld, Simulation } from '../../../src/simulator/kernel/simulation.ts';
-import { newSystemDisk } from '../../../src/simulator/os/disks/system-disk.ts';
-import { freshTree } from '../../../src/simulator/os/files/fresh-tree.ts';
-import { pveReleases, trixie } from '../../../src/simulator/os/pve-releases.ts';
-import type { OsHost } from '../../../src/simulator/os/types.ts';
-import { emptyPmxcfsState } from '../../../src/simulator/pmxcfs/subsystem.ts';
-import { emptyQuorumState } from '../../../src/simulator/quorum/state.ts';
-import { emptyZfsHost } from '../../../src/simulator/zfs/subsystem.ts';
+import { programs } from '#shell/programs/index.ts';
+import { emptyShellState, shellSubsystem } from '#shell/session/subsystem.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { emptyGuestsState } from '#simulator/guests/subsystem.ts';
+import { emptyHaState } from '#simulator/ha/live/subsystem.ts';
+import type { Host } from '#simulator/hardware/types.ts';
+import { emptyKernelWorld } from '#simulator/kernel/engine.ts';
+import { cloneWorld, Simulation } from '#simulator/kernel/simulation.ts';
+import { newSystemDisk } from '#simulator/os/disks/system-disk.ts';
+import { freshTree } from '#simulator/os/files/fresh-tree.ts';
+import { pveReleases, trixie } from '#simulator/os/pve-releases.ts';
+import type { OsHost } from '#simulator/os/types.ts';
+import { emptyPmxcfsState } from '#simulator/pmxcfs/subsystem.ts';
+import { emptyQuorumState } from '#simulator/quorum/state.ts';
+import { emptyZfsHost } from '#simulator/zfs/subsystem.ts';
 
 /** 22 November 2026, 08:00 UTC. */
 const START_EPOCH_MS = Date.UTC(2026, 10, 22, 8);

@@ -1,7 +1,7 @@
 /** Tests the transcript of a played script, which lesson authors and other tests rely on. */
 import { describe, expect, it } from 'vitest';
-import { playScript } from '../../../src/cli/shell/script.ts';
-import { startSimulation } from '../../../src/shell/simulation.ts';
+import { playScript } from '#cli/shell/script.ts';
+import { startSimulation } from '#shell/simulation.ts';
 
 const SCRIPT = `// a comment
 PMX1# hostname

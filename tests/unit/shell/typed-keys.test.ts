@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { bytesOf, parseTerminalInput } from '../../../src/shell/lineeditor/typed-keys.ts';
+import { bytesOf, parseTerminalInput } from '#shell/lineeditor/typed-keys.ts';
 
 const key = (name: string, held: { ctrl?: boolean; alt?: boolean } = {}) => ({
   kind: 'key',

@@ -1,17 +1,14 @@
 /** An option that a program declares must be gone from its list of unsimulated options. */
 import { describe, expect, it } from 'vitest';
-import { expandNames, isListed } from '../../../src/shell/not-simulated.ts';
-import { UNSIMULATED as BLOCK } from '../../../src/shell/programs/block/unsimulated-options.ts';
-import { UNSIMULATED as CORE } from '../../../src/shell/programs/core/unsimulated-options.ts';
-import { UNSIMULATED as COROSYNC } from '../../../src/shell/programs/corosync-tools/short-options.ts';
-import { programs } from '../../../src/shell/programs/index.ts';
-import {
-  UNSIMULATED as LVM,
-  UNSIMULATED_IN_ALL,
-} from '../../../src/shell/programs/lvm/unsimulated-options.ts';
-import { UNSIMULATED as SYSTEM } from '../../../src/shell/programs/system/unsimulated-options.ts';
-import { optionNames, optionsOf } from '../../../src/shell/pve-cli/declaration.ts';
-import { UNSIMULATED as PVE } from '../../../src/shell/pve-cli/unsimulated-options.ts';
+import { expandNames, isListed } from '#shell/not-simulated.ts';
+import { UNSIMULATED as BLOCK } from '#shell/programs/block/unsimulated-options.ts';
+import { UNSIMULATED as CORE } from '#shell/programs/core/unsimulated-options.ts';
+import { UNSIMULATED as COROSYNC } from '#shell/programs/corosync-tools/short-options.ts';
+import { programs } from '#shell/programs/index.ts';
+import { UNSIMULATED as LVM, UNSIMULATED_IN_ALL } from '#shell/programs/lvm/unsimulated-options.ts';
+import { UNSIMULATED as SYSTEM } from '#shell/programs/system/unsimulated-options.ts';
+import { optionNames, optionsOf } from '#shell/pve-cli/declaration.ts';
+import { UNSIMULATED as PVE } from '#shell/pve-cli/unsimulated-options.ts';
 import { terminalOf } from './programs/pvecm-terminal.ts';
 
 const LISTS = [

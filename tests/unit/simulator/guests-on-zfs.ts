@@ -1,7 +1,7 @@
 /** Test helpers for a two-node cluster whose guests have their disks on ZFS. */
-import { startSimulation } from '../../../src/shell/simulation.ts';
-import type { ShellWorld } from '../../../src/shell/types.ts';
-import type { Simulation } from '../../../src/simulator/kernel/simulation.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
 
 const MINUTE_MS = 60_000;
 

@@ -1,5 +1,5 @@
-import type { ClusterSpec } from '../../../src/simulator/scenario.ts';
-import { type PresetName, presets } from '../../../src/simulator/scenarios/presets.ts';
+import type { ClusterSpec } from '#simulator/scenario.ts';
+import { type PresetName, presets } from '#simulator/scenarios/presets.ts';
 import { terminalOf } from '../shell/programs/pvecm-terminal.ts';
 
 export const MINUTE_MS = 60_000;

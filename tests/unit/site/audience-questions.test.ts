@@ -1,14 +1,10 @@
 import lists from 'virtual:exercise-demo-lists';
 import { describe, expect, it } from 'vitest';
-import { planOfDeck } from '../../../src/course/demo/plan.ts';
-import { QUESTION_SLIDES } from '../../../src/presenter/slides.ts';
-import {
-  audienceQuestion,
-  audienceQuestions,
-  demoQuestion,
-} from '../../../src/site/presenter/audience-questions.ts';
-import { readQuestions } from '../../../src/site/presenter/question-file.ts';
-import { downtimeAnswers } from '../../../src/widgets/study/bet/downtime-ranges.ts';
+import { planOfDeck } from '#course/demo/plan.ts';
+import { QUESTION_SLIDES } from '#presenter/slides.ts';
+import { audienceQuestion, audienceQuestions, demoQuestion } from '#site/presenter/audience-questions.ts';
+import { readQuestions } from '#site/presenter/question-file.ts';
+import { downtimeAnswers } from '#widgets/study/bet/downtime-ranges.ts';
 
 it.each([
   [0, 'A'],

@@ -1,6 +1,6 @@
 /** What a guide shows of an output with `mark`. The outputs are those of the real programs. */
 import { expect, it } from 'vitest';
-import { decidingLines } from '../../../src/site/how-to/excerpt.ts';
+import { decidingLines } from '#site/how-to/excerpt.ts';
 
 /** Matches stand in brackets, which take no room on the page. Rows of a table begin with `|`. */
 const shown = (output: string, pattern: string) =>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { lessonEnding } from '../../../src/site/page/lesson-ending.ts';
+import { lessonEnding } from '#site/page/lesson-ending.ts';
 
 describe('the ending of a lesson', () => {
   it.each([

@@ -1,16 +1,16 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { BASE_PLACEHOLDER } from '../../../src/site/build/placeholder.ts';
-import { siteFor } from '../../../src/site/build/portable.ts';
-import { buildSettings } from '../../../src/site/build/settings.ts';
-import { filesOfLanguage } from '../../../src/site/build/site-files.ts';
-import { findLesson } from '../../../src/site/course/course-map.ts';
-import { previewOf, previewPath } from '../../../src/site/page/link-preview.ts';
-import { searchTitleOf } from '../../../src/site/page/search-title.ts';
-import { lessonSlugs, readPage } from '../../../tools/content/lesson-page.ts';
-import { FIGURE_PREVIEWS } from '../../../tools/diagrams/previews/figure-drawings.tsx';
-import drawn from '../../../tools/diagrams/previews/fingerprints.json' with { type: 'json' };
-import { previewPages } from '../../../tools/diagrams/previews/pages.tsx';
+import { BASE_PLACEHOLDER } from '#site/build/placeholder.ts';
+import { siteFor } from '#site/build/portable.ts';
+import { buildSettings } from '#site/build/settings.ts';
+import { filesOfLanguage } from '#site/build/site-files.ts';
+import { findLesson } from '#site/course/course-map.ts';
+import { previewOf, previewPath } from '#site/page/link-preview.ts';
+import { searchTitleOf } from '#site/page/search-title.ts';
+import { lessonSlugs, readPage } from '#tools/content/lesson-page.ts';
+import { FIGURE_PREVIEWS } from '#tools/diagrams/previews/figure-drawings.tsx';
+import drawn from '#tools/diagrams/previews/fingerprints.json' with { type: 'json' };
+import { previewPages } from '#tools/diagrams/previews/pages.tsx';
 
 const SHORT_COURSE_SLUGS = lessonSlugs().filter((slug) => findLesson(slug).lesson.core);
 

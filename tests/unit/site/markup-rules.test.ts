@@ -1,6 +1,6 @@
 /** The rules by which `built-html.spec.ts` judges every page. */
 import { expect, test } from 'vitest';
-import { withPolicy } from '../../../src/site/build/csp.ts';
+import { withPolicy } from '#site/build/csp.ts';
 import { ACCESSIBILITY_RULES } from '../../browser/support/markup/accessibility.ts';
 import { componentsOf } from '../../browser/support/markup/components.ts';
 import { CONTENT_RULES, targetsOf } from '../../browser/support/markup/content.ts';

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { prefetch } from '../../../src/site/client/next-page/prefetch.ts';
-import { isWorkbench } from '../../../src/site/client/next-page/rules.ts';
-import { guardPrerendering } from '../../../src/site/client/prerender-guard.ts';
+import { prefetch } from '#site/client/next-page/prefetch.ts';
+import { isWorkbench } from '#site/client/next-page/rules.ts';
+import { guardPrerendering } from '#site/client/prerender-guard.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 

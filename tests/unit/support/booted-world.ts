@@ -1,7 +1,7 @@
-import type { World } from '../../../src/simulator/cluster.ts';
-import { memoize } from '../../../src/simulator/kernel/memoize.ts';
-import { cloneWorld } from '../../../src/simulator/kernel/simulation.ts';
-import { type ClusterSpec, createWorld } from '../../../src/simulator/scenario.ts';
+import type { World } from '#simulator/cluster.ts';
+import { memoize } from '#simulator/kernel/memoize.ts';
+import { cloneWorld } from '#simulator/kernel/simulation.ts';
+import { type ClusterSpec, createWorld } from '#simulator/scenario.ts';
 
 const boots = memoize((): { world?: World } => ({}), 16);
 

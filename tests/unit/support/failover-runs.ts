@@ -1,6 +1,6 @@
 /** Failovers of a two-node cluster with a QDevice, against which tests check the times that the course states. */
-import { measureFailover, type Victim } from '../../../src/simulator/experiments/failover.ts';
-import { presets } from '../../../src/simulator/scenarios/presets.ts';
+import { measureFailover, type Victim } from '#simulator/experiments/failover.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
 
 /**
  * The number of simulated failovers. In half of them the failed node is the CRM master, as it would be by chance with

@@ -1,7 +1,7 @@
-import { readWidgets } from '../../../src/site/build/declarations.ts';
-import { SlideStill } from '../../../src/site/figures/live/Stills.tsx';
-import { HA_TIMEOUTS } from '../../../src/site/figures/worked/failover-plan.ts';
-import { figureNamed } from '../../../src/widgets/ui/live-figure/figure.ts';
+import { readWidgets } from '#site/build/declarations.ts';
+import { SlideStill } from '#site/figures/live/Stills.tsx';
+import { HA_TIMEOUTS } from '#site/figures/worked/failover-plan.ts';
+import { figureNamed } from '#widgets/ui/live-figure/figure.ts';
 import { frameOf, reachableMoments } from '../widgets/figures/frames.ts';
 
 const WIDGETS = readWidgets();

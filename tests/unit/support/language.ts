@@ -1,8 +1,8 @@
 /** Gives a component that is no island its language, as `withErrorBoundary` does in a page. */
 import { type ComponentChildren, h } from 'preact';
 import { render } from 'preact-render-to-string';
-import type { Lang } from '../../../src/i18n/language.ts';
-import { LangContext } from '../../../src/widgets/ui/frame/lang.ts';
+import type { Lang } from '#i18n/language.ts';
+import { LangContext } from '#widgets/ui/frame/lang.ts';
 
 export const inLanguage = (lang: Lang, children: ComponentChildren) =>
   h(LangContext.Provider, { value: lang }, children);

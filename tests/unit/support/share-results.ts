@@ -1,7 +1,7 @@
 /** Lets the processes of a run share the slow results that `vitest.config.ts` names, as those of a build do. */
 import { resolve } from 'node:path';
-import { setResultStore } from '../../../src/course/base/build-results.ts';
-import { folderStore } from '../../../tools/build/folder-store.ts';
+import { setResultStore } from '#course/base/build-results.ts';
+import { folderStore } from '#tools/build/folder-store.ts';
 
 const NAMES = process.env.QUORATE_SHARED_RESULTS?.split(' ') ?? [];
 

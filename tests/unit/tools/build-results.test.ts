@@ -1,9 +1,9 @@
 import { readdirSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { asyncBuildResult, buildResult, setResultStore } from '../../../src/course/base/build-results.ts';
-import { folderStore } from '../../../tools/build/folder-store.ts';
-import { lessonSessions } from '../../../tools/build/lesson-sessions.ts';
-import { readPage, slugsOf } from '../../../tools/content/lesson-page.ts';
+import { asyncBuildResult, buildResult, setResultStore } from '#course/base/build-results.ts';
+import { folderStore } from '#tools/build/folder-store.ts';
+import { lessonSessions } from '#tools/build/lesson-sessions.ts';
+import { readPage, slugsOf } from '#tools/content/lesson-page.ts';
 import { tempProject } from '../support/temp-project.ts';
 
 function connect(folder = tempProject({}).root) {

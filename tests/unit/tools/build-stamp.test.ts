@@ -1,7 +1,7 @@
 import { renameSync, rmSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { beginBuild, isBuildCurrent } from '../../../tools/build/build-stamp.ts';
+import { beginBuild, isBuildCurrent } from '#tools/build/build-stamp.ts';
 import { tempProject } from '../support/temp-project.ts';
 
 const FILES = [

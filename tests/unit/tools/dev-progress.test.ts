@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { compileReporter } from '../../../tools/astro/dev-progress.ts';
+import { compileReporter } from '#tools/astro/dev-progress.ts';
 
 /** The lines that are logged if one file is compiled at each of these seconds. */
 function logged(seconds: number[]): string[] {

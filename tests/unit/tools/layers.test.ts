@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { cruise, type IViolation } from 'dependency-cruiser';
 import { beforeAll, expect, test } from 'vitest';
-import rules, { COURSE_FOLDERS } from '../../../tools/check/layers.mjs';
+import rules, { COURSE_FOLDERS } from '#tools/check/layers.mjs';
 
 const MISSING = './gone.ts';
 const tree = new Map<string, string>();

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { COMPLETION_RULES } from '../../../src/site/lms/result.ts';
-import { HELP, OPTIONS, parseOptions } from '../../../tools/package/options.ts';
+import { COMPLETION_RULES } from '#site/lms/result.ts';
+import { HELP, OPTIONS, parseOptions } from '#tools/package/options.ts';
 
 it('has a help that lists every option and completion rule', () => {
   for (const flag of ['--help', '-h']) expect(parseOptions([flag], {})).toBe('help');

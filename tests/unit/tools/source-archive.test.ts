@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { filesBelow } from '../../../tools/check/files.ts';
-import { skippedDataNotices } from '../../../tools/test/outside-data.ts';
+import { filesBelow } from '#tools/check/files.ts';
+import { skippedDataNotices } from '#tools/test/outside-data.ts';
 
 it('lists source files outside a git checkout', () => {
   const root = mkdtempSync(join(tmpdir(), 'quorate-'));

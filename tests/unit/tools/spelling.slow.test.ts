@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { outOfOrder } from '../../../tools/spelling/words.ts';
+import { outOfOrder } from '#tools/spelling/words.ts';
 
 /** Returns the words that cspell rejects in a page and in a quiz. One call checks both, because its start takes seconds. */
 function unknownWords(lang: 'de' | 'en', page: string, quiz: string) {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { BREAKPOINTS, compareWithLimits, findOwnStyles } from '../../../tools/check/styles.ts';
+import { BREAKPOINTS, compareWithLimits, findOwnStyles } from '#tools/check/styles.ts';
 
 const kindsIn = (file: string, source: string) => findOwnStyles(file, source).map(({ kind }) => kind);
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { stagesOf } from '../../../tools/test/arguments.ts';
+import { stagesOf } from '#tools/test/arguments.ts';
 
 const stepsOf = (args, typedIn) => stagesOf(args, typedIn).flat(2);
 const namesOf = (...args) => stepsOf(args).map(({ name }) => name);

@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
-import { runStages } from '../../../tools/test/steps.ts';
-import { SUITES } from '../../../tools/test/suites.ts';
-import { reportTimes } from '../../../tools/test/times.ts';
+import { runStages } from '#tools/test/steps.ts';
+import { SUITES } from '#tools/test/suites.ts';
+import { reportTimes } from '#tools/test/times.ts';
 import { tempProject } from '../support/temp-project.ts';
 
 function captureLog(): () => string {

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
-import { formatProgress } from '../../../src/course/progress/format.ts';
-import { EMPTY_PROGRESS, readSection, withEntry } from '../../../src/course/progress/saved-progress.ts';
-import { readImport } from '../../../src/widgets/study/progress/backup-actions.ts';
+import { formatProgress } from '#course/progress/format.ts';
+import { EMPTY_PROGRESS, readSection, withEntry } from '#course/progress/saved-progress.ts';
+import { readImport } from '#widgets/study/progress/backup-actions.ts';
 
 const fileOf = (record) => [new File([formatProgress(record)], 'progress.json')];
 const lessonsIn = ({ record }) => [...readSection(record, 'lessons').keys()];

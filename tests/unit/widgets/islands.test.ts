@@ -2,7 +2,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { componentsOf, readWidgets } from '../../../src/site/build/declarations.ts';
+import { componentsOf, readWidgets } from '#site/build/declarations.ts';
 
 const read = (file: string): string => readFileSync(file, 'utf8');
 

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import path from 'node:path';
 import { render } from 'preact-render-to-string';
 import { expect, onTestFinished, test } from 'vitest';
-import { readWidgets } from '../../../src/site/build/declarations.ts';
+import { readWidgets } from '#site/build/declarations.ts';
 import { docExample } from '../support/doc-examples.ts';
 import { frameOf, withAction } from './figures/frames.ts';
 

@@ -2,7 +2,7 @@
  * Executes the actions (`@` lines) of a recording of a real Ceph cluster on the simulated cluster (`lab`). A frozen
  * daemon or a stopped monitor is simulated by unplugging its host.
  */
-import { recoveringOsds } from '../../../src/simulator/ceph/recovery.ts';
+import { recoveringOsds } from '#simulator/ceph/recovery.ts';
 import type { CephLab } from './lab.ts';
 
 /** The pause in `stop osd.1, then osd.2`, where the recording script waited for the first daemon to exit. */

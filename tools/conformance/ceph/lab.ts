@@ -2,16 +2,16 @@
  * Simulates the real test cluster on which the Ceph recordings were made. "Lab" here means that cluster, not a course
  * lab. Each monitor has a separate host, so that it can fail alone.
  */
-import { programs } from '../../../src/shell/programs/index.ts';
-import { emptyShellState, shellSubsystem } from '../../../src/shell/session/subsystem.ts';
-import type { ShellWorld } from '../../../src/shell/types.ts';
-import { isStalled } from '../../../src/simulator/ceph/clients.ts';
-import { monitorsAnswer } from '../../../src/simulator/ceph/reach.ts';
-import { clusterSubsystems } from '../../../src/simulator/cluster.ts';
-import { createEngine } from '../../../src/simulator/kernel/engine.ts';
-import { type ClusterSpec, createWorld } from '../../../src/simulator/scenario.ts';
-import { cephPackages, labCeph } from '../../../src/simulator/scenarios/lab-ceph.ts';
-import { LAB, labCluster, labNode } from '../../../src/simulator/scenarios/lab-world.ts';
+import { programs } from '#shell/programs/index.ts';
+import { emptyShellState, shellSubsystem } from '#shell/session/subsystem.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { isStalled } from '#simulator/ceph/clients.ts';
+import { monitorsAnswer } from '#simulator/ceph/reach.ts';
+import { clusterSubsystems } from '#simulator/cluster.ts';
+import { createEngine } from '#simulator/kernel/engine.ts';
+import { type ClusterSpec, createWorld } from '#simulator/scenario.ts';
+import { cephPackages, labCeph } from '#simulator/scenarios/lab-ceph.ts';
+import { LAB, labCluster, labNode } from '#simulator/scenarios/lab-world.ts';
 
 export const CLIENT_HOST = 'PMX1';
 const POOL = 'vm_nvme';

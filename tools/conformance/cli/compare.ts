@@ -3,10 +3,10 @@ import type {
   CommandDeclaration,
   ParameterDeclaration,
   ToolDeclaration,
-} from '../../../src/shell/pve-cli/declaration.ts';
-import type { PveRelease } from '../../../src/simulator/os/pve-releases.ts';
-import { RELEASES } from '../../../src/simulator/scenarios/releases.ts';
-import { normaliseBoolean } from '../../../src/simulator/settings/values.ts';
+} from '#shell/pve-cli/declaration.ts';
+import type { PveRelease } from '#simulator/os/pve-releases.ts';
+import { RELEASES } from '#simulator/scenarios/releases.ts';
+import { normaliseBoolean } from '#simulator/settings/values.ts';
 import { type ParsingShell, parsingShell } from './parsing-shell.ts';
 import { fillerOf, probesOf } from './probes.ts';
 import type { UpstreamCommand, UpstreamParameter, UpstreamSchema } from './schema.ts';

@@ -1,21 +1,17 @@
 /** A node's shell in which the Proxmox VE tools parse their arguments as usual, but then do nothing. */
-import { programs } from '../../../src/shell/programs/index.ts';
-import {
-  type CommandDeclaration,
-  type ToolDeclaration,
-  toolForHost,
-} from '../../../src/shell/pve-cli/declaration.ts';
-import { type ToolProgram, toolProgram } from '../../../src/shell/pve-cli/tool.ts';
-import { emptyShellState, shellSubsystem } from '../../../src/shell/session/subsystem.ts';
-import { syncProgram } from '../../../src/shell/sync-program.ts';
-import type { Program, ShellWorld } from '../../../src/shell/types.ts';
-import { clusterSubsystems } from '../../../src/simulator/cluster.ts';
-import { createEngine } from '../../../src/simulator/kernel/engine.ts';
-import type { PveRelease } from '../../../src/simulator/os/pve-releases.ts';
-import { createWorld } from '../../../src/simulator/scenario.ts';
-import { presets } from '../../../src/simulator/scenarios/presets.ts';
-import { DEFAULT_RELEASE } from '../../../src/simulator/scenarios/release-name.ts';
-import { atRelease } from '../../../src/simulator/scenarios/releases.ts';
+import { programs } from '#shell/programs/index.ts';
+import { type CommandDeclaration, type ToolDeclaration, toolForHost } from '#shell/pve-cli/declaration.ts';
+import { type ToolProgram, toolProgram } from '#shell/pve-cli/tool.ts';
+import { emptyShellState, shellSubsystem } from '#shell/session/subsystem.ts';
+import { syncProgram } from '#shell/sync-program.ts';
+import type { Program, ShellWorld } from '#shell/types.ts';
+import { clusterSubsystems } from '#simulator/cluster.ts';
+import { createEngine } from '#simulator/kernel/engine.ts';
+import type { PveRelease } from '#simulator/os/pve-releases.ts';
+import { createWorld } from '#simulator/scenario.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
+import { DEFAULT_RELEASE } from '#simulator/scenarios/release-name.ts';
+import { atRelease } from '#simulator/scenarios/releases.ts';
 
 const HOST = 'PMX1';
 

@@ -1,15 +1,15 @@
 /** Cluster and node state for replaying the cases of pve-ha-manager's regression tester (ha-manager.md, sections 2.2 to 2.6). */
-import { ClusterFileError } from '../../../src/simulator/ha/cluster-error.ts';
-import type { CrmState } from '../../../src/simulator/ha/crm.ts';
-import type { LrmState } from '../../../src/simulator/ha/lrm/state.ts';
-import type { Group, Rule } from '../../../src/simulator/ha/rules/types.ts';
+import { ClusterFileError } from '#simulator/ha/cluster-error.ts';
+import type { CrmState } from '#simulator/ha/crm.ts';
+import type { LrmState } from '#simulator/ha/lrm/state.ts';
+import type { Group, Rule } from '#simulator/ha/rules/types.ts';
 import {
   LOCK_LIFETIME_S,
   type LrmStatus,
   type ManagerStatus,
   type ServiceConfig,
   type Sid,
-} from '../../../src/simulator/ha/types.ts';
+} from '#simulator/ha/types.ts';
 import { type CaseFiles, managerStatusOf, rulesOf, servicesOf } from './inputs.ts';
 import { createLog, type TesterLog } from './log.ts';
 

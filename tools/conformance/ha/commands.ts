@@ -2,9 +2,9 @@
  * Executes the commands in the `cmdlist` file of a case for pve-ha-manager's regression tester
  * (docs/simulator/ha-manager.md, section 2.3).
  */
-import { requestCrmShutdown, startCrm } from '../../../src/simulator/ha/crm.ts';
-import { startLrm } from '../../../src/simulator/ha/lrm/lrm.ts';
-import { requestLrmShutdown } from '../../../src/simulator/ha/lrm/shutdown.ts';
+import { requestCrmShutdown, startCrm } from '#simulator/ha/crm.ts';
+import { startLrm } from '#simulator/ha/lrm/lrm.ts';
+import { requestLrmShutdown } from '#simulator/ha/lrm/shutdown.ts';
 import { nodeNamed, type TesterCluster, type TesterNode } from './cluster.ts';
 import {
   crmEnvironment,

@@ -1,13 +1,8 @@
 /** Implements the environment interfaces of the HA daemons (CRM and LRM) on the simulated test cluster. */
-import type {
-  CrmEnvironment,
-  DaemonEnvironment,
-  LrmEnvironment,
-  Usage,
-} from '../../../src/simulator/ha/environment.ts';
-import { LEFTOVER_LOCKS } from '../../../src/simulator/ha/leftover-locks.ts';
-import type { HaMessages, HaMessageType } from '../../../src/simulator/ha/messages.ts';
-import type { Sid } from '../../../src/simulator/ha/types.ts';
+import type { CrmEnvironment, DaemonEnvironment, LrmEnvironment, Usage } from '#simulator/ha/environment.ts';
+import { LEFTOVER_LOCKS } from '#simulator/ha/leftover-locks.ts';
+import type { HaMessages, HaMessageType } from '#simulator/ha/messages.ts';
+import type { Sid } from '#simulator/ha/types.ts';
 import {
   checkAccess,
   dropLock,

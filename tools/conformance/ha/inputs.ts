@@ -2,10 +2,10 @@
  * Parses the input files of a case of pve-ha-manager's regression tester. Parsing is strict: unknown keys are errors.
  */
 import * as z from 'zod/mini';
-import type { HaOptions } from '../../../src/simulator/ha/environment.ts';
-import { managerStatus } from '../../../src/simulator/ha/live/status-texts.ts';
-import { readGroups, readRules } from '../../../src/simulator/ha/rules/parse.ts';
-import type { ManagerStatus, ServiceConfig } from '../../../src/simulator/ha/types.ts';
+import type { HaOptions } from '#simulator/ha/environment.ts';
+import { managerStatus } from '#simulator/ha/live/status-texts.ts';
+import { readGroups, readRules } from '#simulator/ha/rules/parse.ts';
+import type { ManagerStatus, ServiceConfig } from '#simulator/ha/types.ts';
 import type { HaRecording } from '../recording.ts';
 
 const flag = z.union([z.literal(0), z.literal(1), z.literal('0'), z.literal('1')]);

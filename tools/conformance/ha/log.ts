@@ -1,6 +1,6 @@
 /** Writes a log in the format of pve-ha-manager's regression tester: one line per message, in order. */
-import type { HaLevel, HaMessages, HaMessageType } from '../../../src/simulator/ha/messages.ts';
-import { logLine } from '../../../src/simulator/ha/texts.ts';
+import type { HaLevel, HaMessages, HaMessageType } from '#simulator/ha/messages.ts';
+import { logLine } from '#simulator/ha/texts.ts';
 
 /** The label of each log level: its first four letters, padded to five columns. */
 const LEVELS: Readonly<Record<HaLevel, string>> = {

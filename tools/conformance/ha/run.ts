@@ -3,8 +3,8 @@
  * sections 2.1 and 2.2). In each round, every daemon runs one iteration. Every fifth round, the case's next batch of
  * commands is executed.
  */
-import { iterateCrm } from '../../../src/simulator/ha/crm.ts';
-import { iterateLrm } from '../../../src/simulator/ha/lrm/lrm.ts';
+import { iterateCrm } from '#simulator/ha/crm.ts';
+import { iterateLrm } from '#simulator/ha/lrm/lrm.ts';
 import type { HaRecording } from '../recording.ts';
 import { createCluster, type TesterCluster, type TesterNode } from './cluster.ts';
 import { createLrm, executeTesterCommand } from './commands.ts';

@@ -2,8 +2,8 @@
  * The services of HA test cases: simulated guests, and artificial `fa:` services whose id digits encode how they fail
  * (ha-manager.md, section 2.6).
  */
-import type { HaMessages, HaMessageType } from '../../../src/simulator/ha/messages.ts';
-import { type MoveKind, type Sid, serviceType } from '../../../src/simulator/ha/types.ts';
+import type { HaMessages, HaMessageType } from '#simulator/ha/messages.ts';
+import { type MoveKind, type Sid, serviceType } from '#simulator/ha/types.ts';
 import { nodeNamed, type TesterCluster, type TesterNode } from './cluster.ts';
 
 type Report = <K extends HaMessageType>(type: K, data: HaMessages[K]) => void;

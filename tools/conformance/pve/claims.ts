@@ -1,7 +1,7 @@
 /** Compares what a guide's page says was tried on the real programs with what the recordings hold. */
 import { type MdastNode, mdxToMdast } from 'satteri';
-import { type Action, actionsOf, type Guide } from '../../../src/course/how-to/guide.ts';
-import { isReadOnly } from '../../../src/course/how-to/read-only.ts';
+import { type Action, actionsOf, type Guide } from '#course/how-to/guide.ts';
+import { isReadOnly } from '#course/how-to/read-only.ts';
 import {
   attribute,
   childrenOf,
@@ -9,9 +9,9 @@ import {
   descendantsOf,
   isHeading,
   lineOf,
-} from '../../../src/site/how-to/mdx-nodes.ts';
-import { procedureOf, settingOf } from '../../../src/site/how-to/page-parts.ts';
-import { prefixesOf } from '../../../src/site/how-to/read-page.ts';
+} from '#site/how-to/mdx-nodes.ts';
+import { procedureOf, settingOf } from '#site/how-to/page-parts.ts';
+import { prefixesOf } from '#site/how-to/read-page.ts';
 import { commandPattern } from './command-pattern.ts';
 import { commandsOf, followsOldGuides, type PveEntry, type PveRecording } from './read.ts';
 

@@ -1,8 +1,8 @@
 /** Recognises a guide's command in a recording, whichever names the reader filled in. */
-import { PLACEHOLDER } from '../../../src/course/how-to/fill-command.ts';
-import { GUEST_WORDS, isGuestWord } from '../../../src/course/how-to/names.ts';
-import type { GuideFile } from '../../../src/course/how-to/schema.ts';
-import { valuesOf } from '../../../src/course/how-to/template.ts';
+import { PLACEHOLDER } from '#course/how-to/fill-command.ts';
+import { GUEST_WORDS, isGuestWord } from '#course/how-to/names.ts';
+import type { GuideFile } from '#course/how-to/schema.ts';
+import { valuesOf } from '#course/how-to/template.ts';
 
 const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 

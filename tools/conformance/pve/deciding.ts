@@ -6,22 +6,16 @@
 import { globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { mdxToMdast } from 'satteri';
-import { readYaml } from '../../../src/course/exercise/read.ts';
-import { PLACEHOLDER } from '../../../src/course/how-to/fill-command.ts';
-import { actionsOf, beginsWith } from '../../../src/course/how-to/guide.ts';
-import { allInstructions, probesOf, withVerify } from '../../../src/course/how-to/outline.ts';
-import { type GuideValues, pageSchema } from '../../../src/course/how-to/schema.ts';
-import { fillText, valuesOf } from '../../../src/course/how-to/template.ts';
-import { MAIN_FILE } from '../../../src/site/exercises/files.ts';
-import {
-  GUIDES_FOLDER,
-  type LoadedGuide,
-  loadGuide,
-  pageFile,
-  templatesOf,
-} from '../../../src/site/how-to/files.ts';
-import { attribute, componentOf, descendantsOf, lineOf } from '../../../src/site/how-to/mdx-nodes.ts';
-import { withVerifyText } from '../../../src/site/how-to/verify.ts';
+import { readYaml } from '#course/exercise/read.ts';
+import { PLACEHOLDER } from '#course/how-to/fill-command.ts';
+import { actionsOf, beginsWith } from '#course/how-to/guide.ts';
+import { allInstructions, probesOf, withVerify } from '#course/how-to/outline.ts';
+import { type GuideValues, pageSchema } from '#course/how-to/schema.ts';
+import { fillText, valuesOf } from '#course/how-to/template.ts';
+import { MAIN_FILE } from '#site/exercises/files.ts';
+import { GUIDES_FOLDER, type LoadedGuide, loadGuide, pageFile, templatesOf } from '#site/how-to/files.ts';
+import { attribute, componentOf, descendantsOf, lineOf } from '#site/how-to/mdx-nodes.ts';
+import { withVerifyText } from '#site/how-to/verify.ts';
 import type { DecidingResult } from '../result.ts';
 import { commandPattern } from './command-pattern.ts';
 import { maskVarying } from './normalise.ts';

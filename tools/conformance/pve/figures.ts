@@ -1,5 +1,5 @@
 /** The figures that only the recordings of Proxmox VE's tools have. */
-import type { PveFigures } from '../../../src/site/conformance/schema.ts';
+import type { PveFigures } from '#site/conformance/schema.ts';
 import type { ScenarioResult } from '../result.ts';
 import { followsOldGuides } from './read.ts';
 

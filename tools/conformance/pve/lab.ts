@@ -1,12 +1,12 @@
 /** The simulated machines on which a recording is replayed. "Lab" here means these machines, not a course lab. */
-import type { World } from '../../../src/course/exercise/exercise.ts';
-import { runFrom } from '../../../src/course/judge/baseline.ts';
-import { parseFault } from '../../../src/course/script/directives.ts';
-import { shellWorld } from '../../../src/shell/simulation.ts';
-import type { OutputChunk, ShellWorld } from '../../../src/shell/types.ts';
-import type { Simulation } from '../../../src/simulator/kernel/simulation.ts';
-import type { ClusterSpec } from '../../../src/simulator/scenario.ts';
-import { ROOT_PASSWORD } from '../../../src/simulator/scenarios/root-password.ts';
+import type { World } from '#course/exercise/exercise.ts';
+import { runFrom } from '#course/judge/baseline.ts';
+import { parseFault } from '#course/script/directives.ts';
+import { shellWorld } from '#shell/simulation.ts';
+import type { OutputChunk, ShellWorld } from '#shell/types.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
+import type { ClusterSpec } from '#simulator/scenario.ts';
+import { ROOT_PASSWORD } from '#simulator/scenarios/root-password.ts';
 import type { CommandEntry } from './read.ts';
 
 /** Root's password on the recorded machines. */

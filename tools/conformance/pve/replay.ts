@@ -1,5 +1,5 @@
 /** Replays recordings of Proxmox VE's tools in the simulator, at the recorded seconds, and compares each step. */
-import { isReadOnly } from '../../../src/course/how-to/read-only.ts';
+import { isReadOnly } from '#course/how-to/read-only.ts';
 import type { ScenarioResult, StepResult } from '../result.ts';
 import { type Compared, compareCommand, NamePairs } from './compare.ts';
 import { type PveLab, type Typed, USUAL_ANSWERS } from './lab.ts';

@@ -1,13 +1,13 @@
 /** Brings a simulated cluster into the state in which a chain of recordings begins. */
-import type { World } from '../../../src/course/exercise/exercise.ts';
-import { readYaml } from '../../../src/course/exercise/read.ts';
-import { openCluster } from '../../../src/course/how-to/clusters.ts';
-import type { MatrixCluster, Variant } from '../../../src/course/how-to/schema.ts';
-import { specOf } from '../../../src/shell/on-demand.ts';
-import { localJobs } from '../../../src/simulator/replication/due.ts';
-import type { ClusterSpec, HostSpec } from '../../../src/simulator/scenario.ts';
-import { labNode, labWitness } from '../../../src/simulator/scenarios/lab-world.ts';
-import { runContext } from '../../../src/site/how-to/files.ts';
+import type { World } from '#course/exercise/exercise.ts';
+import { readYaml } from '#course/exercise/read.ts';
+import { openCluster } from '#course/how-to/clusters.ts';
+import type { MatrixCluster, Variant } from '#course/how-to/schema.ts';
+import { specOf } from '#shell/on-demand.ts';
+import { localJobs } from '#simulator/replication/due.ts';
+import type { ClusterSpec, HostSpec } from '#simulator/scenario.ts';
+import { labNode, labWitness } from '#simulator/scenarios/lab-world.ts';
+import { runContext } from '#site/how-to/files.ts';
 import { PveLab } from './lab.ts';
 import { commandsOf, type PveEntry, type PveRecording } from './read.ts';
 

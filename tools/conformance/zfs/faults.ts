@@ -2,20 +2,15 @@
  * Injects the faults that occur in recordings of real ZFS into the simulated host (`lab`): pulled disks, power cuts,
  * I/O errors and corruption.
  */
-import {
-  plugDisk,
-  pullDisk as pull,
-  setDiskErrors,
-  slowDisk,
-} from '../../../src/simulator/hardware/disks.ts';
-import { injectFault } from '../../../src/simulator/os/faults.ts';
-import { damageLeaf } from '../../../src/simulator/zfs/blocks/damage.ts';
-import { leafRange, stripeWidthOf } from '../../../src/simulator/zfs/blocks/readable.ts';
-import type { BlockRun, Dva } from '../../../src/simulator/zfs/blocks/types.ts';
-import { poolByName, poolNameOf } from '../../../src/simulator/zfs/pool-state.ts';
-import type { Pool } from '../../../src/simulator/zfs/types.ts';
-import { changeLeaves, leavesOf, liveTopLevels } from '../../../src/simulator/zfs/vdev/tree.ts';
-import type { Range } from '../../../src/simulator/zfs/vdev/types.ts';
+import { plugDisk, pullDisk as pull, setDiskErrors, slowDisk } from '#simulator/hardware/disks.ts';
+import { injectFault } from '#simulator/os/faults.ts';
+import { damageLeaf } from '#simulator/zfs/blocks/damage.ts';
+import { leafRange, stripeWidthOf } from '#simulator/zfs/blocks/readable.ts';
+import type { BlockRun, Dva } from '#simulator/zfs/blocks/types.ts';
+import { poolByName, poolNameOf } from '#simulator/zfs/pool-state.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { changeLeaves, leavesOf, liveTopLevels } from '#simulator/zfs/vdev/tree.ts';
+import type { Range } from '#simulator/zfs/vdev/types.ts';
 import { HOST, type ZfsLab } from './lab.ts';
 
 export interface IoFault {

@@ -3,15 +3,15 @@
  * steps. "Lab" here means that machine, not a course lab.
  */
 import * as z from 'zod/mini';
-import { programs } from '../../../src/shell/programs/index.ts';
-import { emptyShellState, shellSubsystem } from '../../../src/shell/session/subsystem.ts';
-import type { ShellContext, ShellWorld } from '../../../src/shell/types.ts';
-import { clusterSubsystems } from '../../../src/simulator/cluster.ts';
-import { createEngine } from '../../../src/simulator/kernel/engine.ts';
-import type { Subsystem } from '../../../src/simulator/kernel/types.ts';
-import { newSystemDisk } from '../../../src/simulator/os/disks/system-disk.ts';
-import { type ClusterSpec, createWorld } from '../../../src/simulator/scenario.ts';
-import { emptyZfsHost } from '../../../src/simulator/zfs/subsystem.ts';
+import { programs } from '#shell/programs/index.ts';
+import { emptyShellState, shellSubsystem } from '#shell/session/subsystem.ts';
+import type { ShellContext, ShellWorld } from '#shell/types.ts';
+import { clusterSubsystems } from '#simulator/cluster.ts';
+import { createEngine } from '#simulator/kernel/engine.ts';
+import type { Subsystem } from '#simulator/kernel/types.ts';
+import { newSystemDisk } from '#simulator/os/disks/system-disk.ts';
+import { type ClusterSpec, createWorld } from '#simulator/scenario.ts';
+import { emptyZfsHost } from '#simulator/zfs/subsystem.ts';
 import type { ZfsRecording } from '../recording.ts';
 import type { ReplayOutput } from '../shell-lab.ts';
 import { labDisks, worldWideName } from './lab-disks.ts';

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { type Browser, chromium, type Page, type Route } from '@playwright/test';
 import type { Mermaid } from 'mermaid';
 import ts from 'typescript';
-import type { DiagramSource } from '../../../src/site/diagrams/source.ts';
+import type { DiagramSource } from '#site/diagrams/source.ts';
 import { CHROMIUM_FLAGS, ensureChromium } from '../../browser/chromium.ts';
 import { FRAME_WORDS } from './frame-words.ts';
 import type { flattenDrawing } from './page/flatten.ts';

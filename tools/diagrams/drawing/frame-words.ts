@@ -1,5 +1,5 @@
 /** Translated labels for the frames of sequence diagrams, where Mermaid always prints its own keyword. */
-import type { Lang } from '../../../src/i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 
 /** Labels by Mermaid keyword. At most nine letters fit in a frame's corner. */
 export const FRAME_WORDS: Readonly<Record<Lang, Readonly<Record<string, string>>>> = {

@@ -1,17 +1,17 @@
 /** The previews' drawings of a cluster. Each is 320 by 320 units. */
 import type { ComponentChildren } from 'preact';
-import { ReportPicture } from '../../../src/site/landing/ReportPicture.tsx';
-import { previewTexts } from '../../../src/site/page/link-preview.ts';
-import { At } from '../../../src/widgets/ui/drawings/cast/At.tsx';
-import { Cable, Heart, LanPath } from '../../../src/widgets/ui/drawings/cast/Cable.tsx';
-import { Customer, Customers } from '../../../src/widgets/ui/drawings/cast/Customer.tsx';
-import { Disk, Order } from '../../../src/widgets/ui/drawings/cast/Disk.tsx';
-import { HaMark } from '../../../src/widgets/ui/drawings/cast/HaMark.tsx';
-import { QDevice } from '../../../src/widgets/ui/drawings/cast/QDevice.tsx';
-import { Server } from '../../../src/widgets/ui/drawings/cast/Server.tsx';
-import { EmptyLot, Shop } from '../../../src/widgets/ui/drawings/cast/Shop.tsx';
-import { Vote } from '../../../src/widgets/ui/drawings/cast/Vote.tsx';
-import { useLang } from '../../../src/widgets/ui/frame/lang.ts';
+import { ReportPicture } from '#site/landing/ReportPicture.tsx';
+import { previewTexts } from '#site/page/link-preview.ts';
+import { At } from '#widgets/ui/drawings/cast/At.tsx';
+import { Cable, Heart, LanPath } from '#widgets/ui/drawings/cast/Cable.tsx';
+import { Customer, Customers } from '#widgets/ui/drawings/cast/Customer.tsx';
+import { Disk, Order } from '#widgets/ui/drawings/cast/Disk.tsx';
+import { HaMark } from '#widgets/ui/drawings/cast/HaMark.tsx';
+import { QDevice } from '#widgets/ui/drawings/cast/QDevice.tsx';
+import { Server } from '#widgets/ui/drawings/cast/Server.tsx';
+import { EmptyLot, Shop } from '#widgets/ui/drawings/cast/Shop.tsx';
+import { Vote } from '#widgets/ui/drawings/cast/Vote.tsx';
+import { useLang } from '#widgets/ui/frame/lang.ts';
 import { Arrow } from './parts.tsx';
 
 const WIDTH = 124;

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { chromium } from '@playwright/test';
 import sharp from 'sharp';
 import { type Plugin, runnerImport } from 'vite';
-import { PREVIEW_SIZE } from '../../../src/site/page/link-preview.ts';
+import { PREVIEW_SIZE } from '#site/page/link-preview.ts';
 import { CHROMIUM_FLAGS, ensureChromium } from '../../browser/chromium.ts';
 import type * as Pages from './pages.tsx';
 

@@ -1,24 +1,24 @@
 /** The previews that show a frame of a page's best figure. Their alt texts are in `link-preview.*.json`. */
-import type { Lang } from '../../../src/i18n/language.ts';
-import { HA_TIMEOUTS } from '../../../src/site/figures/worked/failover-plan.ts';
-import type { Preview } from '../../../src/site/page/link-preview.ts';
-import { FIGURES as architecture } from '../../../src/widgets/figures/architecture/ArchitectureFigures.tsx';
-import { FIGURES as availability } from '../../../src/widgets/figures/availability/AvailabilityFigures.tsx';
-import { FIGURES as ceph } from '../../../src/widgets/figures/ceph/CephFigures.tsx';
-import { FIGURES as cluster } from '../../../src/widgets/figures/cluster/ClusterFigures.tsx';
-import { FIGURES as dualNode } from '../../../src/widgets/figures/dual-node/DualNodeFigures.tsx';
-import { FIGURES as failover } from '../../../src/widgets/figures/failover/FailoverFigures.tsx';
-import { FIGURES as ha } from '../../../src/widgets/figures/ha/HaFigures.tsx';
-import { FIGURES as migration } from '../../../src/widgets/figures/migration/MigrationFigures.tsx';
-import { FIGURES as limit } from '../../../src/widgets/figures/pool/LimitFigures.tsx';
-import { FIGURES as pool } from '../../../src/widgets/figures/pool/PoolFigures.tsx';
-import { FIGURES as quorum } from '../../../src/widgets/figures/quorum/QuorumFigures.tsx';
-import { FIGURES as checksum } from '../../../src/widgets/figures/raid-and-checksum/ChecksumFigures.tsx';
-import { FIGURES as raid } from '../../../src/widgets/figures/raid-and-checksum/RaidFigures.tsx';
-import { FIGURES as replication } from '../../../src/widgets/figures/replication/ReplicationFigures.tsx';
-import { FIGURES as snapshot } from '../../../src/widgets/figures/snapshot/SnapshotFigures.tsx';
-import { Picture } from '../../../src/widgets/ui/drawings/cast/Picture.tsx';
-import { type Figures, figureNamed, WIDTHS } from '../../../src/widgets/ui/live-figure/figure.ts';
+import type { Lang } from '#i18n/language.ts';
+import { HA_TIMEOUTS } from '#site/figures/worked/failover-plan.ts';
+import type { Preview } from '#site/page/link-preview.ts';
+import { FIGURES as architecture } from '#widgets/figures/architecture/ArchitectureFigures.tsx';
+import { FIGURES as availability } from '#widgets/figures/availability/AvailabilityFigures.tsx';
+import { FIGURES as ceph } from '#widgets/figures/ceph/CephFigures.tsx';
+import { FIGURES as cluster } from '#widgets/figures/cluster/ClusterFigures.tsx';
+import { FIGURES as dualNode } from '#widgets/figures/dual-node/DualNodeFigures.tsx';
+import { FIGURES as failover } from '#widgets/figures/failover/FailoverFigures.tsx';
+import { FIGURES as ha } from '#widgets/figures/ha/HaFigures.tsx';
+import { FIGURES as migration } from '#widgets/figures/migration/MigrationFigures.tsx';
+import { FIGURES as limit } from '#widgets/figures/pool/LimitFigures.tsx';
+import { FIGURES as pool } from '#widgets/figures/pool/PoolFigures.tsx';
+import { FIGURES as quorum } from '#widgets/figures/quorum/QuorumFigures.tsx';
+import { FIGURES as checksum } from '#widgets/figures/raid-and-checksum/ChecksumFigures.tsx';
+import { FIGURES as raid } from '#widgets/figures/raid-and-checksum/RaidFigures.tsx';
+import { FIGURES as replication } from '#widgets/figures/replication/ReplicationFigures.tsx';
+import { FIGURES as snapshot } from '#widgets/figures/snapshot/SnapshotFigures.tsx';
+import { Picture } from '#widgets/ui/drawings/cast/Picture.tsx';
+import { type Figures, figureNamed, WIDTHS } from '#widgets/ui/live-figure/figure.ts';
 
 /** By the page's slug: the figure's topic and view, and which of its stills to show, counted from 1. */
 export const FIGURE_PREVIEWS = {

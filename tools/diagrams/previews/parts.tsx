@@ -1,10 +1,10 @@
 /** What the previews' drawings need besides the cast. */
 import type { ComponentChildren } from 'preact';
-import { At } from '../../../src/widgets/ui/drawings/cast/At.tsx';
-import { Block, type BlockState } from '../../../src/widgets/ui/drawings/cast/Block.tsx';
-import { Disk } from '../../../src/widgets/ui/drawings/cast/Disk.tsx';
-import type { Box, Point } from '../../../src/widgets/ui/drawings/cast/geometry.ts';
-import { Label } from '../../../src/widgets/ui/drawings/cast/Label.tsx';
+import { At } from '#widgets/ui/drawings/cast/At.tsx';
+import { Block, type BlockState } from '#widgets/ui/drawings/cast/Block.tsx';
+import { Disk } from '#widgets/ui/drawings/cast/Disk.tsx';
+import type { Box, Point } from '#widgets/ui/drawings/cast/geometry.ts';
+import { Label } from '#widgets/ui/drawings/cast/Label.tsx';
 
 /** A line whose head is at the point, turned clockwise from pointing right. */
 export function Arrow({ path, x, y, degrees }: Point & { path: string; degrees: number }) {

@@ -1,20 +1,20 @@
 /** The previews' drawings of the calculators and pool tools. Each is 320 by 320 units. */
-import { yearHours } from '../../../src/availability/downtime.ts';
-import { formatHours } from '../../../src/availability/notation/duration.ts';
-import { formatNumber, significant } from '../../../src/availability/notation/format-number.ts';
-import { formatPercentExactly } from '../../../src/availability/notation/percent.ts';
-import { poolSpace } from '../../../src/simulator/zfs/space/pool-space.ts';
-import { wholeDiskBytes } from '../../../src/simulator/zfs/vdev/device.ts';
-import type { Layout } from '../../../src/simulator/zfs/vdev/layout.ts';
-import { PlannerPicture } from '../../../src/site/landing/PlannerPicture.tsx';
-import { previewTexts } from '../../../src/site/page/link-preview.ts';
-import { At } from '../../../src/widgets/ui/drawings/cast/At.tsx';
-import { Block } from '../../../src/widgets/ui/drawings/cast/Block.tsx';
-import { Customers } from '../../../src/widgets/ui/drawings/cast/Customer.tsx';
-import { Disk } from '../../../src/widgets/ui/drawings/cast/Disk.tsx';
-import { Label } from '../../../src/widgets/ui/drawings/cast/Label.tsx';
-import { Shop } from '../../../src/widgets/ui/drawings/cast/Shop.tsx';
-import { useLang } from '../../../src/widgets/ui/frame/lang.ts';
+import { yearHours } from '#availability/downtime.ts';
+import { formatHours } from '#availability/notation/duration.ts';
+import { formatNumber, significant } from '#availability/notation/format-number.ts';
+import { formatPercentExactly } from '#availability/notation/percent.ts';
+import { poolSpace } from '#simulator/zfs/space/pool-space.ts';
+import { wholeDiskBytes } from '#simulator/zfs/vdev/device.ts';
+import type { Layout } from '#simulator/zfs/vdev/layout.ts';
+import { PlannerPicture } from '#site/landing/PlannerPicture.tsx';
+import { previewTexts } from '#site/page/link-preview.ts';
+import { At } from '#widgets/ui/drawings/cast/At.tsx';
+import { Block } from '#widgets/ui/drawings/cast/Block.tsx';
+import { Customers } from '#widgets/ui/drawings/cast/Customer.tsx';
+import { Disk } from '#widgets/ui/drawings/cast/Disk.tsx';
+import { Label } from '#widgets/ui/drawings/cast/Label.tsx';
+import { Shop } from '#widgets/ui/drawings/cast/Shop.tsx';
+import { useLang } from '#widgets/ui/frame/lang.ts';
 import { Arrow, Commands, FilledDisk, Vdev } from './parts.tsx';
 
 const Row = ({ height }: { height: number }) => (

@@ -1,7 +1,7 @@
 /** Defines which inputs a task's page can send. A journal with other inputs was not produced by that page. */
-import { specOf } from '../../../shell/on-demand.ts';
-import type { Fault } from '../../../simulator/hardware/types.ts';
-import type { Input } from '../../../simulator/kernel/types.ts';
+import { specOf } from '#shell/on-demand.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import type { Incident } from '../../drill/incident.ts';
 import { otherJobs } from '../../drill/other-jobs.ts';
 import { JOBS } from '../../drill/remote-hands.ts';

@@ -1,5 +1,5 @@
 /** Loads the exercises and questions needed to grade an assignment. */
-import type { Lang } from '../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { parseCase } from '../../drill/case-number.ts';
 import { incidentOf } from '../../drill/incident.ts';
 import type { TicketEntry } from '../../drill/tickets.ts';

@@ -1,5 +1,5 @@
 /** The course and assignment content needed for grading, as plain data that a page can post to the worker. */
-import type { Lang } from '../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import type { CompiledExercise } from '../../exercise/compile.ts';
 import type { Exercise } from '../../exercise/exercise.ts';
 import type { ExerciseFile } from '../../exercise/schema.ts';

@@ -1,7 +1,7 @@
 /** Replays a learner's journal up to its first invalid input, within a deterministic work limit. */
-import { totalWork } from '../../../shell/limits.ts';
-import type { ShellWorld } from '../../../shell/types.ts';
-import type { Simulation } from '../../../simulator/kernel/simulation.ts';
+import { totalWork } from '#shell/limits.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
 import type { Task } from '../../base/task.ts';
 import { SHELL_STEPS_MAX, SHELL_UNITS_MAX } from '../../run/limits.ts';
 import { checkEntries, replayRun } from '../../run/replay.ts';

@@ -1,6 +1,6 @@
 /** Finds the setup of a step in a journal. The page applies it as the step begins, so it is among the learner's inputs. */
-import type { JournalEntry } from '../../../simulator/kernel/simulation.ts';
-import type { Input } from '../../../simulator/kernel/types.ts';
+import type { JournalEntry } from '#simulator/kernel/simulation.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import { fingerprintOf } from '../../base/fingerprint.ts';
 import type { RunMark } from '../../script/target.ts';
 

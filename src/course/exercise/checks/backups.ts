@@ -1,9 +1,9 @@
 /** Checks of backups and restores. */
 
-import { readBackup } from '../../../simulator/guests/backup.ts';
-import { storagesOf } from '../../../simulator/storage/config.ts';
-import { volumesOf } from '../../../simulator/storage/volumes.ts';
-import { tasksOf } from '../../../simulator/tasks/tasks.ts';
+import { readBackup } from '#simulator/guests/backup.ts';
+import { storagesOf } from '#simulator/storage/config.ts';
+import { volumesOf } from '#simulator/storage/volumes.ts';
+import { tasksOf } from '#simulator/tasks/tasks.ts';
 import { defineCheck } from './define.ts';
 import { fileContent } from './hosts.ts';
 

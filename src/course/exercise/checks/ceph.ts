@@ -1,6 +1,6 @@
 /** Checks of Ceph: health, monitors, OSDs and pools. */
-import { cephClusterOf } from '../../../simulator/ceph/config.ts';
-import { ioState } from '../../../simulator/ceph/on-demand.ts';
+import { cephClusterOf } from '#simulator/ceph/config.ts';
+import { ioState } from '#simulator/ceph/on-demand.ts';
 import type { World } from '../exercise.ts';
 import { copiesOfWrites, isCephHealthy } from '../facts/ceph.ts';
 import { defineCheck, hostsOf } from './define.ts';

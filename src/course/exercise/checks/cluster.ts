@@ -1,7 +1,7 @@
 /** Checks of membership, votes and links. */
-import { findAddress } from '../../../simulator/hardware/reachability.ts';
-import { CERTIFICATES } from '../../../simulator/quorum/qdevice-requirements.ts';
-import { corosyncConfig, quorumView } from '../../../simulator/quorum/views.ts';
+import { findAddress } from '#simulator/hardware/reachability.ts';
+import { CERTIFICATES } from '#simulator/quorum/qdevice-requirements.ts';
+import { corosyncConfig, quorumView } from '#simulator/quorum/views.ts';
 import {
   areInOneCluster,
   connectedLinks,

@@ -1,10 +1,10 @@
 /** Checks of ZFS datasets, volumes and snapshots, and of the ARC. */
-import { reservationFor } from '../../../simulator/zfs/dataset/create.ts';
-import { propertyValue, sizeProperty } from '../../../simulator/zfs/dataset/effective.ts';
-import { findDatasetProperty, ownerProperty } from '../../../simulator/zfs/dataset-properties.ts';
-import { readSize } from '../../../simulator/zfs/parse-size.ts';
-import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
-import { nicenum } from '../../../simulator/zfs/texts/nicenum.ts';
+import { reservationFor } from '#simulator/zfs/dataset/create.ts';
+import { propertyValue, sizeProperty } from '#simulator/zfs/dataset/effective.ts';
+import { findDatasetProperty, ownerProperty } from '#simulator/zfs/dataset-properties.ts';
+import { readSize } from '#simulator/zfs/parse-size.ts';
+import { poolByName, poolNameOf } from '#simulator/zfs/pool-state.ts';
+import { nicenum } from '#simulator/zfs/texts/nicenum.ts';
 import type { World } from '../exercise.ts';
 import { hasRoomKept, usedBytes } from '../facts/datasets.ts';
 import {

@@ -1,12 +1,12 @@
 /** Checks of the practical exam. They accept every way of building a dual-node cluster. */
-import { findGuest } from '../../../simulator/guests/config.ts';
-import { diskOf } from '../../../simulator/guests/written-data.ts';
-import { findAddress } from '../../../simulator/hardware/reachability.ts';
-import { qdeviceView } from '../../../simulator/quorum/views.ts';
-import { localJobs } from '../../../simulator/replication/due.ts';
-import { storageStatuses } from '../../../simulator/storage/status.ts';
-import { lastHeartbeatMs } from '../../../simulator/zfs/guest-workload.ts';
-import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
+import { findGuest } from '#simulator/guests/config.ts';
+import { diskOf } from '#simulator/guests/written-data.ts';
+import { findAddress } from '#simulator/hardware/reachability.ts';
+import { qdeviceView } from '#simulator/quorum/views.ts';
+import { localJobs } from '#simulator/replication/due.ts';
+import { storageStatuses } from '#simulator/storage/status.ts';
+import { lastHeartbeatMs } from '#simulator/zfs/guest-workload.ts';
+import { poolByName, poolNameOf } from '#simulator/zfs/pool-state.ts';
 import type { World } from '../exercise.ts';
 import { answersOn, connectedLinks, isReplicated } from '../facts/cluster.ts';
 import { failoversOf } from '../facts/failovers.ts';

@@ -1,7 +1,7 @@
 /** Checks of the size and content of files. */
-import { byteLength } from '../../../simulator/os/files/content.ts';
-import { countLines, printableText } from '../../../simulator/os/files/content-text.ts';
-import { normalise } from '../../../simulator/os/files/paths.ts';
+import { byteLength } from '#simulator/os/files/content.ts';
+import { countLines, printableText } from '#simulator/os/files/content-text.ts';
+import { normalise } from '#simulator/os/files/paths.ts';
 import type { World } from '../exercise.ts';
 import { defineCheck } from './define.ts';
 import { fileContent } from './hosts.ts';

@@ -1,6 +1,6 @@
 /** Checks of guests and of what their clients noticed. */
-import { guestConfig, locateGuest } from '../../../simulator/guests/config.ts';
-import { systemVolume } from '../../../simulator/guests/disks.ts';
+import { guestConfig, locateGuest } from '#simulator/guests/config.ts';
+import { systemVolume } from '#simulator/guests/disks.ts';
 import type { World } from '../exercise.ts';
 import { answersOn, runsOn } from '../facts/cluster.ts';
 import { outageMs } from '../facts/outages.ts';

@@ -1,9 +1,9 @@
 /** Checks of HA resources, rules and fencing. */
-import { locateGuest } from '../../../simulator/guests/config.ts';
-import { managerStatusOrEmpty, RULES, readText } from '../../../simulator/ha/live/files.ts';
-import { resourcesOf } from '../../../simulator/ha/live/resources.ts';
-import { dueReset } from '../../../simulator/ha/live/watchdog.ts';
-import { readRules } from '../../../simulator/ha/rules/parse.ts';
+import { locateGuest } from '#simulator/guests/config.ts';
+import { managerStatusOrEmpty, RULES, readText } from '#simulator/ha/live/files.ts';
+import { resourcesOf } from '#simulator/ha/live/resources.ts';
+import { dueReset } from '#simulator/ha/live/watchdog.ts';
+import { readRules } from '#simulator/ha/rules/parse.ts';
 import type { World } from '../exercise.ts';
 import {
   answersOn,

@@ -1,11 +1,11 @@
 /** Checks for harm. They look at the World and at its events since the learner took over, never at what was typed. */
-import { locateGuest } from '../../../simulator/guests/config.ts';
-import { resourcesOf } from '../../../simulator/ha/live/resources.ts';
-import { findEsps } from '../../../simulator/os/disks/esp.ts';
-import { corosyncConfig } from '../../../simulator/quorum/views.ts';
-import { localJobs } from '../../../simulator/replication/due.ts';
-import { isEventOfType } from '../../../simulator/story/event-steps.ts';
-import { importedPools, poolByName } from '../../../simulator/zfs/pool-state.ts';
+import { locateGuest } from '#simulator/guests/config.ts';
+import { resourcesOf } from '#simulator/ha/live/resources.ts';
+import { findEsps } from '#simulator/os/disks/esp.ts';
+import { corosyncConfig } from '#simulator/quorum/views.ts';
+import { localJobs } from '#simulator/replication/due.ts';
+import { isEventOfType } from '#simulator/story/event-steps.ts';
+import { importedPools, poolByName } from '#simulator/zfs/pool-state.ts';
 import type { World } from '../exercise.ts';
 import { hasDeviceVote, isQuorate, isRunning } from '../facts/cluster.ts';
 import { isFileLost } from '../facts/file-data.ts';

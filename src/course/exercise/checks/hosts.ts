@@ -1,15 +1,15 @@
 /** Checks of one host: power, services, packages and files. */
 
-import { readText } from '../../../simulator/ha/live/files.ts';
-import type { Partition } from '../../../simulator/hardware/types.ts';
-import { printableText } from '../../../simulator/os/files/content-text.ts';
-import { normalise } from '../../../simulator/os/files/paths.ts';
-import { unitName } from '../../../simulator/os/unit-table.ts';
-import { unitState } from '../../../simulator/os/units.ts';
-import { resolveLinks } from '../../../simulator/pmxcfs/paths.ts';
-import { isEventOfType } from '../../../simulator/story/event-steps.ts';
-import { mountAt } from '../../../simulator/zfs/dataset/mounts.ts';
-import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
+import { readText } from '#simulator/ha/live/files.ts';
+import type { Partition } from '#simulator/hardware/types.ts';
+import { printableText } from '#simulator/os/files/content-text.ts';
+import { normalise } from '#simulator/os/files/paths.ts';
+import { unitName } from '#simulator/os/unit-table.ts';
+import { unitState } from '#simulator/os/units.ts';
+import { resolveLinks } from '#simulator/pmxcfs/paths.ts';
+import { isEventOfType } from '#simulator/story/event-steps.ts';
+import { mountAt } from '#simulator/zfs/dataset/mounts.ts';
+import { poolByName, poolNameOf } from '#simulator/zfs/pool-state.ts';
 import type { World } from '../exercise.ts';
 import { hasPackage, isCutOff, isOff, isRunning, isUp } from '../facts/cluster.ts';
 import { hasHappened } from '../facts/since-start.ts';

@@ -1,10 +1,10 @@
 /** Checks of damaged data, error counters and scrubs. */
-import { isEventOfType } from '../../../simulator/story/event-steps.ts';
-import { allReachableRuns } from '../../../simulator/zfs/blocks/owners.ts';
-import { verifyRuns } from '../../../simulator/zfs/blocks/verify.ts';
-import { poolByName } from '../../../simulator/zfs/pool-state.ts';
-import { pathName } from '../../../simulator/zfs/vdev/names.ts';
-import { poolLeaves } from '../../../simulator/zfs/vdev/tree.ts';
+import { isEventOfType } from '#simulator/story/event-steps.ts';
+import { allReachableRuns } from '#simulator/zfs/blocks/owners.ts';
+import { verifyRuns } from '#simulator/zfs/blocks/verify.ts';
+import { poolByName } from '#simulator/zfs/pool-state.ts';
+import { pathName } from '#simulator/zfs/vdev/names.ts';
+import { poolLeaves } from '#simulator/zfs/vdev/tree.ts';
 import type { World } from '../exercise.ts';
 import { damagedNames } from '../facts/datasets.ts';
 import { errorCounts } from '../facts/pools.ts';

@@ -1,8 +1,8 @@
 /** Checks of ZFS pools and of Proxmox VE storages. */
-import { storagesOf } from '../../../simulator/storage/config.ts';
-import { storageStatuses } from '../../../simulator/storage/status.ts';
-import { importedPools, poolByName } from '../../../simulator/zfs/pool-state.ts';
-import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
+import { storagesOf } from '#simulator/storage/config.ts';
+import { storageStatuses } from '#simulator/storage/status.ts';
+import { importedPools, poolByName } from '#simulator/zfs/pool-state.ts';
+import type { Layout } from '#simulator/zfs/vdev/layout.ts';
 import { isPoolHealthy, isStorageActive } from '../facts/cluster.ts';
 import {
   dataVdevs,

@@ -1,8 +1,8 @@
 /** Checks of replication jobs, replicas and the free space for them. */
-import { guestConfigFile, locateGuest } from '../../../simulator/guests/config.ts';
-import { guestVolumes } from '../../../simulator/guests/volumes.ts';
-import { localJobs } from '../../../simulator/replication/due.ts';
-import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
+import { guestConfigFile, locateGuest } from '#simulator/guests/config.ts';
+import { guestVolumes } from '#simulator/guests/volumes.ts';
+import { localJobs } from '#simulator/replication/due.ts';
+import { poolByName, poolNameOf } from '#simulator/zfs/pool-state.ts';
 import type { World } from '../exercise.ts';
 import { isQuorate, isUp, replicationIntervalS, secondsSinceSync } from '../facts/cluster.ts';
 import { availableBytes, hasPool } from '../facts/pools.ts';

@@ -1,13 +1,13 @@
 /** Checks that a service is restored. They describe the absence of a symptom, so any fix counts. */
-import { answeredSpans } from '../../../simulator/guests/client-reach.ts';
-import { guestConfig } from '../../../simulator/guests/config.ts';
-import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
-import { linkViews } from '../../../simulator/quorum/views.ts';
-import { localJobs } from '../../../simulator/replication/due.ts';
-import { isLeafOnDisk } from '../../../simulator/zfs/pool/event-daemon.ts';
-import { importedPools } from '../../../simulator/zfs/pool-state.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import { poolLeaves } from '../../../simulator/zfs/vdev/tree.ts';
+import { answeredSpans } from '#simulator/guests/client-reach.ts';
+import { guestConfig } from '#simulator/guests/config.ts';
+import { epochSecondsOf } from '#simulator/os/wall-clock.ts';
+import { linkViews } from '#simulator/quorum/views.ts';
+import { localJobs } from '#simulator/replication/due.ts';
+import { isLeafOnDisk } from '#simulator/zfs/pool/event-daemon.ts';
+import { importedPools } from '#simulator/zfs/pool-state.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { poolLeaves } from '#simulator/zfs/vdev/tree.ts';
 import type { World } from '../exercise.ts';
 import { guestNode, isPoolHealthy, isQuorate, isRunning, memberCount, runsOn } from '../facts/cluster.ts';
 import { isSystemDiskDamaged } from '../facts/guest-data.ts';

@@ -1,7 +1,7 @@
 /** Queries on the state of Ceph, for use in labs. */
-import type { ShellWorld } from '../../../shell/types.ts';
-import { cephClusterOf } from '../../../simulator/ceph/config.ts';
-import { groupStates, healthChecks } from '../../../simulator/ceph/on-demand.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { cephClusterOf } from '#simulator/ceph/config.ts';
+import { groupStates, healthChecks } from '#simulator/ceph/on-demand.ts';
 
 type World = Readonly<ShellWorld>;
 

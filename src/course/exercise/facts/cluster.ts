@@ -1,22 +1,22 @@
 /** Queries on hosts, quorum, guests, replication and HA, for use in demos and labs. */
 
-import type { ShellWorld } from '../../../shell/types.ts';
-import { findGuest } from '../../../simulator/guests/config.ts';
-import { RULES, readLrmStatus, readText } from '../../../simulator/ha/live/files.ts';
-import { resourcesOf } from '../../../simulator/ha/live/resources.ts';
-import { compileRules } from '../../../simulator/ha/rules/compile.ts';
-import { readRules } from '../../../simulator/ha/rules/parse.ts';
-import { canReach, latencyMs } from '../../../simulator/hardware/reachability.ts';
-import { isUnitActive } from '../../../simulator/os/units.ts';
-import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
-import { corosyncConfig, linkViews, quorumView } from '../../../simulator/quorum/views.ts';
-import { nextEvent, readCalendarEvent } from '../../../simulator/replication/calendar.ts';
-import { localJobs } from '../../../simulator/replication/due.ts';
-import { DEFAULT_SCHEDULE } from '../../../simulator/replication/jobs.ts';
-import { volumeSnapshots } from '../../../simulator/storage/snapshots.ts';
-import { storageStatuses } from '../../../simulator/storage/status.ts';
-import { poolByName } from '../../../simulator/zfs/pool-state.ts';
-import { poolStateName } from '../../../simulator/zfs/views/pool-tree.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { findGuest } from '#simulator/guests/config.ts';
+import { RULES, readLrmStatus, readText } from '#simulator/ha/live/files.ts';
+import { resourcesOf } from '#simulator/ha/live/resources.ts';
+import { compileRules } from '#simulator/ha/rules/compile.ts';
+import { readRules } from '#simulator/ha/rules/parse.ts';
+import { canReach, latencyMs } from '#simulator/hardware/reachability.ts';
+import { isUnitActive } from '#simulator/os/units.ts';
+import { epochSecondsOf } from '#simulator/os/wall-clock.ts';
+import { corosyncConfig, linkViews, quorumView } from '#simulator/quorum/views.ts';
+import { nextEvent, readCalendarEvent } from '#simulator/replication/calendar.ts';
+import { localJobs } from '#simulator/replication/due.ts';
+import { DEFAULT_SCHEDULE } from '#simulator/replication/jobs.ts';
+import { volumeSnapshots } from '#simulator/storage/snapshots.ts';
+import { storageStatuses } from '#simulator/storage/status.ts';
+import { poolByName } from '#simulator/zfs/pool-state.ts';
+import { poolStateName } from '#simulator/zfs/views/pool-tree.ts';
 
 export { answersOn, isReplicated, isStartedByHa, memberCount } from '../../start/readiness.ts';
 

@@ -1,10 +1,10 @@
 /** Queries on the contents and properties of ZFS datasets, for use in labs. */
-import type { ShellWorld } from '../../../shell/types.ts';
-import { countLines } from '../../../simulator/os/files/content-text.ts';
-import { sizeProperty } from '../../../simulator/zfs/dataset/effective.ts';
-import { namesOfErrors } from '../../../simulator/zfs/error-log.ts';
-import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
-import { datasetSpace } from '../../../simulator/zfs/space/dataset-space.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { countLines } from '#simulator/os/files/content-text.ts';
+import { sizeProperty } from '#simulator/zfs/dataset/effective.ts';
+import { namesOfErrors } from '#simulator/zfs/error-log.ts';
+import { poolByName, poolNameOf } from '#simulator/zfs/pool-state.ts';
+import { datasetSpace } from '#simulator/zfs/space/dataset-space.ts';
 
 type World = Readonly<ShellWorld>;
 

@@ -1,9 +1,9 @@
 /** The failovers of a guest after a power cut, read from the World. */
-import type { ShellWorld } from '../../../shell/types.ts';
-import { answeredSpans } from '../../../simulator/guests/client-reach.ts';
-import type { SimEvent } from '../../../simulator/kernel/types.ts';
-import { HEARTBEAT_INTERVAL_MS } from '../../../simulator/os/guest-workload.ts';
-import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { answeredSpans } from '#simulator/guests/client-reach.ts';
+import type { SimEvent } from '#simulator/kernel/types.ts';
+import { HEARTBEAT_INTERVAL_MS } from '#simulator/os/guest-workload.ts';
+import { epochSecondsOf } from '#simulator/os/wall-clock.ts';
 import type { Measurement } from '../../progress/sections.ts';
 
 type World = Readonly<ShellWorld>;

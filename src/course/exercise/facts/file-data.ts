@@ -1,6 +1,6 @@
 /** Finds the data of a file by its content, wherever it has been moved or copied. */
-import type { StartingData } from '../../../shell/types.ts';
-import { byteLength, piecesOf, sliceContent } from '../../../simulator/os/files/content.ts';
+import type { StartingData } from '#shell/types.ts';
+import { byteLength, piecesOf, sliceContent } from '#simulator/os/files/content.ts';
 import { type StoredFile, storedFiles } from '../../start/stored-files.ts';
 import type { World } from '../exercise.ts';
 

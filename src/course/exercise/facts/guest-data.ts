@@ -1,16 +1,16 @@
 /** Judges guests' disks by their content: whether the data of the start is still there, and whether it is complete. */
-import type { StartingData } from '../../../shell/types.ts';
-import { type GuestConfig, guestConfig, locateGuest } from '../../../simulator/guests/config.ts';
-import { systemVolume } from '../../../simulator/guests/disks.ts';
-import { missingWrites, SYSTEM_BYTES } from '../../../simulator/guests/written-data.ts';
-import { lastHeartbeatMsIn } from '../../../simulator/os/disks/guest-image.ts';
-import { byteLength, isBulk, resizeContent, sliceContent } from '../../../simulator/os/files/content.ts';
-import { HEARTBEAT_BYTES } from '../../../simulator/os/guest-workload.ts';
-import { isHeartbeatAreaIntact, lacksAppliedWrites } from '../../../simulator/os/heartbeat-area.ts';
-import type { VolumeId } from '../../../simulator/storage/types.ts';
-import { findGuestDisk } from '../../../simulator/storage/volumes.ts';
-import { volumeAt } from '../../../simulator/zfs/dataset/volume-device.ts';
-import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
+import type { StartingData } from '#shell/types.ts';
+import { type GuestConfig, guestConfig, locateGuest } from '#simulator/guests/config.ts';
+import { systemVolume } from '#simulator/guests/disks.ts';
+import { missingWrites, SYSTEM_BYTES } from '#simulator/guests/written-data.ts';
+import { lastHeartbeatMsIn } from '#simulator/os/disks/guest-image.ts';
+import { byteLength, isBulk, resizeContent, sliceContent } from '#simulator/os/files/content.ts';
+import { HEARTBEAT_BYTES } from '#simulator/os/guest-workload.ts';
+import { isHeartbeatAreaIntact, lacksAppliedWrites } from '#simulator/os/heartbeat-area.ts';
+import type { VolumeId } from '#simulator/storage/types.ts';
+import { findGuestDisk } from '#simulator/storage/volumes.ts';
+import { volumeAt } from '#simulator/zfs/dataset/volume-device.ts';
+import { poolByName, poolNameOf } from '#simulator/zfs/pool-state.ts';
 import { keepsData, SYSTEM_AT, systemPartOf, systemSeedsOf } from '../../start/disk-content.ts';
 import { readabilityIn, type StoredFile, storedFiles } from '../../start/stored-files.ts';
 import type { World } from '../exercise.ts';

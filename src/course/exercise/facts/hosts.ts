@@ -1,10 +1,10 @@
 /** Queries on a single host's version, disks and local files, for use in labs. */
-import { versionInfo } from '../../../shell/api/version.ts';
-import type { ShellWorld } from '../../../shell/types.ts';
-import { findDisk } from '../../../simulator/hardware/disks.ts';
-import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
-import { diskMounts } from '../../../simulator/os/disks/disk-file-systems.ts';
-import { kernelReleaseOf } from '../../../simulator/os/release.ts';
+import { versionInfo } from '#shell/api/version.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { findDisk } from '#simulator/hardware/disks.ts';
+import { blockDevice } from '#simulator/os/disks/block-devices.ts';
+import { diskMounts } from '#simulator/os/disks/disk-file-systems.ts';
+import { kernelReleaseOf } from '#simulator/os/release.ts';
 
 type World = Readonly<ShellWorld>;
 

@@ -1,7 +1,7 @@
 /** Downtime and data loss of a guest, as seen by its clients. */
-import type { ShellWorld } from '../../../shell/types.ts';
-import { answeredSpans } from '../../../simulator/guests/client-reach.ts';
-import { downtimes } from '../../../simulator/guests/heartbeat.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { answeredSpans } from '#simulator/guests/client-reach.ts';
+import { downtimes } from '#simulator/guests/heartbeat.ts';
 
 type World = Readonly<ShellWorld>;
 

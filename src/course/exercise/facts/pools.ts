@@ -1,19 +1,19 @@
 /** Queries on ZFS pools and datasets, for use in demos and labs. */
-import type { ShellWorld } from '../../../shell/types.ts';
-import { arcLimits } from '../../../simulator/zfs/arc-limits.ts';
-import { physicalBirthTxg } from '../../../simulator/zfs/blocks/types.ts';
-import { propertyValue, sizeProperty } from '../../../simulator/zfs/dataset/effective.ts';
-import { isEnabled } from '../../../simulator/zfs/features.ts';
-import { configuredParameters } from '../../../simulator/zfs/parameters.ts';
-import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
-import { datasetSpace } from '../../../simulator/zfs/space/dataset-space.ts';
-import { referencedSpace } from '../../../simulator/zfs/space/tree-space.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import type { Geometry } from '../../../simulator/zfs/vdev/layout.ts';
-import { pathName } from '../../../simulator/zfs/vdev/names.ts';
-import { toleratedFailures } from '../../../simulator/zfs/vdev/survival.ts';
-import { geometryAt, leavesOf, liveTopLevels, poolLeaves } from '../../../simulator/zfs/vdev/tree.ts';
-import { poolStateName } from '../../../simulator/zfs/views/pool-tree.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { arcLimits } from '#simulator/zfs/arc-limits.ts';
+import { physicalBirthTxg } from '#simulator/zfs/blocks/types.ts';
+import { propertyValue, sizeProperty } from '#simulator/zfs/dataset/effective.ts';
+import { isEnabled } from '#simulator/zfs/features.ts';
+import { configuredParameters } from '#simulator/zfs/parameters.ts';
+import { poolByName, poolNameOf } from '#simulator/zfs/pool-state.ts';
+import { datasetSpace } from '#simulator/zfs/space/dataset-space.ts';
+import { referencedSpace } from '#simulator/zfs/space/tree-space.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import type { Geometry } from '#simulator/zfs/vdev/layout.ts';
+import { pathName } from '#simulator/zfs/vdev/names.ts';
+import { toleratedFailures } from '#simulator/zfs/vdev/survival.ts';
+import { geometryAt, leavesOf, liveTopLevels, poolLeaves } from '#simulator/zfs/vdev/tree.ts';
+import { poolStateName } from '#simulator/zfs/views/pool-tree.ts';
 
 type World = Readonly<ShellWorld>;
 

@@ -1,9 +1,9 @@
 /** Measures the downtime and data loss of the demo's power cut, which the audience bets on. */
-import type { ShellWorld } from '../../../shell/types.ts';
-import { answeredSpans } from '../../../simulator/guests/client-reach.ts';
-import { downtimes } from '../../../simulator/guests/heartbeat.ts';
-import { clockSpanMs, epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
-import { DEFAULT_SCHEDULE, storedJobsOf } from '../../../simulator/replication/jobs.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { answeredSpans } from '#simulator/guests/client-reach.ts';
+import { downtimes } from '#simulator/guests/heartbeat.ts';
+import { clockSpanMs, epochSecondsOf } from '#simulator/os/wall-clock.ts';
+import { DEFAULT_SCHEDULE, storedJobsOf } from '#simulator/replication/jobs.ts';
 import { longestIntervalMs } from './replication-interval.ts';
 
 const HOST = 'PMX1';

@@ -1,6 +1,6 @@
 /** The longest time between two runs of a replication schedule. */
-import { memoize } from '../../../simulator/kernel/memoize.ts';
-import { nextEvent, readCalendarEvent } from '../../../simulator/replication/calendar.ts';
+import { memoize } from '#simulator/kernel/memoize.ts';
+import { nextEvent, readCalendarEvent } from '#simulator/replication/calendar.ts';
 
 const MINUTE_S = 60;
 const DAY_S = 86_400;

@@ -1,7 +1,7 @@
 /** Finds the longest gap in a replication schedule. */
-import { memoize } from '../../../simulator/kernel/memoize.ts';
-import { nextEvent, readCalendarEvent } from '../../../simulator/replication/calendar.ts';
-import { DEFAULT_SCHEDULE } from '../../../simulator/replication/jobs.ts';
+import { memoize } from '#simulator/kernel/memoize.ts';
+import { nextEvent, readCalendarEvent } from '#simulator/replication/calendar.ts';
+import { DEFAULT_SCHEDULE } from '#simulator/replication/jobs.ts';
 
 const WEEK_S = 7 * 86_400;
 const NEVER = Number.POSITIVE_INFINITY;

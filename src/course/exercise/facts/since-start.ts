@@ -1,10 +1,10 @@
 /** Queries on events, outages and data loss since the learner took over. */
 
-import { answeredSpans } from '../../../simulator/guests/client-reach.ts';
-import { guestConfig, locateGuest } from '../../../simulator/guests/config.ts';
-import { downtimes } from '../../../simulator/guests/heartbeat.ts';
-import type { EventType, SimEvent } from '../../../simulator/kernel/types.ts';
-import { storagesOf } from '../../../simulator/storage/config.ts';
+import { answeredSpans } from '#simulator/guests/client-reach.ts';
+import { guestConfig, locateGuest } from '#simulator/guests/config.ts';
+import { downtimes } from '#simulator/guests/heartbeat.ts';
+import type { EventType, SimEvent } from '#simulator/kernel/types.ts';
+import { storagesOf } from '#simulator/storage/config.ts';
 import type { World } from '../exercise.ts';
 
 /** The virtual time at which the setup ended and the learner took over. */

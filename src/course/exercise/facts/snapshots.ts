@@ -1,5 +1,5 @@
 /** Snapshots that a dataset and its copy on the same host have in common. */
-import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
+import { poolByName, poolNameOf } from '#simulator/zfs/pool-state.ts';
 import type { World } from '../exercise.ts';
 import { snapshotBytes } from './pools.ts';
 

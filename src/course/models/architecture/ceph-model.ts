@@ -1,10 +1,10 @@
 /** A small Ceph cluster after a sequence of events. Placement and PG states are the simulator's; recovery is instant. */
-import { downAtMs, trackReporters } from '../../../simulator/ceph/failure-reports.ts';
-import { type GroupState, groupStates, ioState } from '../../../simulator/ceph/groups.ts';
-import { peer } from '../../../simulator/ceph/peering.ts';
-import { buildCephCluster } from '../../../simulator/ceph/spec.ts';
-import type { CephCluster, Osd } from '../../../simulator/ceph/types.ts';
-import { textSeed } from '../../../simulator/kernel/random.ts';
+import { downAtMs, trackReporters } from '#simulator/ceph/failure-reports.ts';
+import { type GroupState, groupStates, ioState } from '#simulator/ceph/groups.ts';
+import { peer } from '#simulator/ceph/peering.ts';
+import { buildCephCluster } from '#simulator/ceph/spec.ts';
+import type { CephCluster, Osd } from '#simulator/ceph/types.ts';
+import { textSeed } from '#simulator/kernel/random.ts';
 
 const PG_COUNT = 8;
 export const POOL_SIZE = 3;

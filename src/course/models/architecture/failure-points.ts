@@ -1,5 +1,5 @@
 /** Computes which guests stay available once power, network, nodes or disks have failed and HA has reacted. */
-import { steadyState } from '../../../simulator/quorum/steady-state.ts';
+import { steadyState } from '#simulator/quorum/steady-state.ts';
 import type { Architecture } from '../../three-architectures/architectures.ts';
 
 export const QDEVICE_PLACES = ['none', 'guest', 'external'] as const;

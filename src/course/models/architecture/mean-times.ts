@@ -3,7 +3,7 @@
  * are rare and left out, and so is Ceph's short I/O pause when another node fails. A test compares the result with
  * the simulator.
  */
-import { yearHours } from '../../../availability/downtime.ts';
+import { yearHours } from '#availability/downtime.ts';
 import type { Architecture } from '../../three-architectures/architectures.ts';
 import { PLANNED_FAILOVER_MINUTES } from '../cluster/failover-seconds.ts';
 

@@ -1,5 +1,5 @@
 /** Edits a block diagram. Each function returns a new tree, or the same one if the edit is not possible. */
-import type { Block, Diagram, Rating, Redundant } from '../../../availability/diagram.ts';
+import type { Block, Diagram, Rating, Redundant } from '#availability/diagram.ts';
 import { blockCount, findNode, freshId, type Group, positionOf, withNewIds } from './tree.ts';
 
 /** The most blocks that fit in the drawing. */

@@ -1,5 +1,5 @@
 /** Whether a diagram still works while some of its blocks or groups have failed. */
-import type { Diagram } from '../../../availability/diagram.ts';
+import type { Diagram } from '#availability/diagram.ts';
 
 export function isWorking(node: Diagram, failedIds: readonly string[]): boolean {
   if (failedIds.includes(node.id)) return false;

@@ -1,10 +1,10 @@
 /** Computes the results that the block diagram builder shows. */
-import type { Block, Diagram, Rating } from '../../../availability/diagram.ts';
-import { yearHours } from '../../../availability/downtime.ts';
-import { type DiagramResult, evaluateBlock, evaluateDiagram } from '../../../availability/evaluate.ts';
-import { type Importance, rankImportance } from '../../../availability/importance.ts';
-import { requiredMtbf } from '../../../availability/required.ts';
-import type { CalculationStep } from '../../../availability/step.ts';
+import type { Block, Diagram, Rating } from '#availability/diagram.ts';
+import { yearHours } from '#availability/downtime.ts';
+import { type DiagramResult, evaluateBlock, evaluateDiagram } from '#availability/evaluate.ts';
+import { type Importance, rankImportance } from '#availability/importance.ts';
+import { requiredMtbf } from '#availability/required.ts';
+import type { CalculationStep } from '#availability/step.ts';
 import { findNode, type Group, nameOf } from './tree.ts';
 
 export interface BlockDiagramView {

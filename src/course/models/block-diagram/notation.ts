@@ -2,7 +2,7 @@
  * Diagrams as short text for the link: `s(bUPS*0.9999~r1*0.05(…))`. A block is `b` name `*` availability, or
  * `b` name `*` MTTF `-` MTTR in hours; a series `s(…)`; a redundant group `r` required `*` β `(…)`.
  */
-import { type Diagram, type Rating, validateDiagram } from '../../../availability/diagram.ts';
+import { type Diagram, type Rating, validateDiagram } from '#availability/diagram.ts';
 import { blockLimit } from './edit.ts';
 import { blockCount, type Group, withNewIds } from './tree.ts';
 

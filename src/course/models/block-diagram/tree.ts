@@ -1,11 +1,5 @@
 /** Queries on the tree of a block diagram. */
-import {
-  blocksOf,
-  type Diagram,
-  nodesOf,
-  type Redundant,
-  type Series,
-} from '../../../availability/diagram.ts';
+import { blocksOf, type Diagram, nodesOf, type Redundant, type Series } from '#availability/diagram.ts';
 
 export type Group = Series | Redundant;
 

@@ -1,8 +1,8 @@
 /** Computes the MTBF and MTTR needed for a target availability, rounded so that entering them does reach it. */
-import { CLUSTER_CLASS, type SlideClass, slideClasses } from '../../../availability/classes.ts';
-import { rangeIssue } from '../../../availability/issue.ts';
-import { type Duration, hoursOf, roundedDuration } from '../../../availability/notation/time-unit.ts';
-import { requiredMtbf, requiredMttr } from '../../../availability/required.ts';
+import { CLUSTER_CLASS, type SlideClass, slideClasses } from '#availability/classes.ts';
+import { rangeIssue } from '#availability/issue.ts';
+import { type Duration, hoursOf, roundedDuration } from '#availability/notation/time-unit.ts';
+import { requiredMtbf, requiredMttr } from '#availability/required.ts';
 import { type CalculatorResult, type CalculatorSettings, timeRange } from './model.ts';
 
 /** The shortest MTBF or longest MTTR that reaches the goal while the other time stays as it is. */

@@ -1,15 +1,10 @@
 /** The model of the availability calculator. */
-import { CLUSTER_CLASS, type SlideClass, slideClassOf } from '../../../availability/classes.ts';
-import {
-  type Period,
-  periodHours,
-  type ServiceHours,
-  type YearLength,
-} from '../../../availability/downtime.ts';
-import type { FieldIssue, Range } from '../../../availability/issue.ts';
-import { type Duration, hoursOf } from '../../../availability/notation/time-unit.ts';
-import { availabilityFromRepair, type MtbfConvention, validateRepair } from '../../../availability/repair.ts';
-import { type AvailabilityValue, fromAvailability } from '../../../availability/step.ts';
+import { CLUSTER_CLASS, type SlideClass, slideClassOf } from '#availability/classes.ts';
+import { type Period, periodHours, type ServiceHours, type YearLength } from '#availability/downtime.ts';
+import type { FieldIssue, Range } from '#availability/issue.ts';
+import { type Duration, hoursOf } from '#availability/notation/time-unit.ts';
+import { availabilityFromRepair, type MtbfConvention, validateRepair } from '#availability/repair.ts';
+import { type AvailabilityValue, fromAvailability } from '#availability/step.ts';
 
 /** The quantity that is computed from the other two. */
 export type Sought = 'availability' | 'mttr' | 'mtbf';

@@ -1,8 +1,8 @@
 /** The three values that the calculator's fields show: two as entered, and the third calculated and rounded. */
 
-import { roundAvailability } from '../../../availability/notation/percent.ts';
-import { type Duration, hoursOf } from '../../../availability/notation/time-unit.ts';
-import { availabilityFromRepair } from '../../../availability/repair.ts';
+import { roundAvailability } from '#availability/notation/percent.ts';
+import { type Duration, hoursOf } from '#availability/notation/time-unit.ts';
+import { availabilityFromRepair } from '#availability/repair.ts';
 import { neededTime } from './advice.ts';
 import type { CalculatorSettings } from './model.ts';
 

@@ -3,17 +3,17 @@
  * rules.
  */
 
-import { compressedBytes } from '../../../simulator/zfs/blocks/compression.ts';
+import { compressedBytes } from '#simulator/zfs/blocks/compression.ts';
 import {
   allocatedBytes,
   blockAllocation,
   deflatedBytes,
   deflateRatio,
-} from '../../../simulator/zfs/space/allocation.ts';
-import { type Metaslabs, metaslabsOf, topLevelBytes } from '../../../simulator/zfs/space/metaslabs.ts';
-import { type PoolSpace, spaceOfVdevs } from '../../../simulator/zfs/space/pool-space.ts';
-import { leafBytes, wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
-import type { BlockAllocation, TopLevelVdev } from '../../../simulator/zfs/vdev/layout.ts';
+} from '#simulator/zfs/space/allocation.ts';
+import { type Metaslabs, metaslabsOf, topLevelBytes } from '#simulator/zfs/space/metaslabs.ts';
+import { type PoolSpace, spaceOfVdevs } from '#simulator/zfs/space/pool-space.ts';
+import { leafBytes, wholeDiskBytes } from '#simulator/zfs/vdev/device.ts';
+import type { BlockAllocation, TopLevelVdev } from '#simulator/zfs/vdev/layout.ts';
 import { blockBytes, type Design, type DesignVdev, topLevelsOf } from '../pool-setup/design.ts';
 import { isData } from '../pool-setup/purpose.ts';
 

@@ -1,10 +1,10 @@
 /** Splits a pasted command into arguments with the shell's lexer, after removing copy-and-paste artefacts. */
-import type { Checked } from '../../../availability/issue.ts';
-import { expandBraces } from '../../../shell/language/braces.ts';
-import { UnfinishedInput } from '../../../shell/language/faults.ts';
-import { tokenize } from '../../../shell/language/lexer.ts';
-import { LimitExceeded } from '../../../shell/limits.ts';
-import { DASHES, INVISIBLE, PROMPT, QUOTES, SPACES } from '../../../shell/lineeditor/paste-problems.ts';
+import type { Checked } from '#availability/issue.ts';
+import { expandBraces } from '#shell/language/braces.ts';
+import { UnfinishedInput } from '#shell/language/faults.ts';
+import { tokenize } from '#shell/language/lexer.ts';
+import { LimitExceeded } from '#shell/limits.ts';
+import { DASHES, INVISIBLE, PROMPT, QUOTES, SPACES } from '#shell/lineeditor/paste-problems.ts';
 import { type LineIssue, type LineNote, refused } from './line-issue.ts';
 
 const MAX_LENGTH = 20_000;

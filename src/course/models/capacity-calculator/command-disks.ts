@@ -1,6 +1,6 @@
 /** Maps the device names in a `zpool create` command to the slots of a design's disks. */
-import { matchesGlob } from '../../../shell/language/patterns.ts';
-import { diskName } from '../../../simulator/hardware/disk-name.ts';
+import { matchesGlob } from '#shell/language/patterns.ts';
+import { diskName } from '#simulator/hardware/disk-name.ts';
 import { type Design, maxRackSlots, unassignedSlots } from '../pool-setup/design.ts';
 
 /**

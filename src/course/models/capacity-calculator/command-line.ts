@@ -1,9 +1,9 @@
 /** Converts between a design and its `zpool create` command line. */
 
-import type { Checked } from '../../../availability/issue.ts';
-import { diskName } from '../../../simulator/hardware/disk-name.ts';
-import { poolNameProblem } from '../../../simulator/zfs/names.ts';
-import { parseVdevSpecs } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
+import type { Checked } from '#availability/issue.ts';
+import { diskName } from '#simulator/hardware/disk-name.ts';
+import { poolNameProblem } from '#simulator/zfs/names.ts';
+import { parseVdevSpecs } from '#simulator/zfs/vdev/parse-vdev-spec.ts';
 import { type Design, type DesignVdev, diskCatalogue, vdevKeyword } from '../pool-setup/design.ts';
 import { normalizeVdevs } from '../pool-setup/edit.ts';
 import { purposeOf } from '../pool-setup/purpose.ts';

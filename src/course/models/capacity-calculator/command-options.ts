@@ -1,8 +1,8 @@
 /** Parses the options of `zpool create`, which may be combined and may appear anywhere in the line. */
-import type { Checked } from '../../../availability/issue.ts';
-import { findDatasetProperty, isUserProperty } from '../../../simulator/zfs/dataset-properties.ts';
-import { readSize } from '../../../simulator/zfs/parse-size.ts';
-import { findPoolProperty } from '../../../simulator/zfs/pool-properties.ts';
+import type { Checked } from '#availability/issue.ts';
+import { findDatasetProperty, isUserProperty } from '#simulator/zfs/dataset-properties.ts';
+import { readSize } from '#simulator/zfs/parse-size.ts';
+import { findPoolProperty } from '#simulator/zfs/pool-properties.ts';
 import { ashiftRange, blockSizes } from '../pool-setup/design.ts';
 import { type LineIssue, refused } from './line-issue.ts';
 

@@ -1,5 +1,5 @@
 /** What becomes of a designed pool and its vdevs when some of its disks fail at the same time. */
-import { toleratedFailures } from '../../../simulator/zfs/vdev/survival.ts';
+import { toleratedFailures } from '#simulator/zfs/vdev/survival.ts';
 import type { Design, DesignVdev } from '../pool-setup/design.ts';
 import { isEssential } from '../pool-setup/purpose.ts';
 

@@ -1,5 +1,5 @@
 /** Errors and notes for a typed `zpool create` line. */
-import type { SpecRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
+import type { SpecRefusal } from '#simulator/zfs/vdev/parse-vdev-spec.ts';
 
 /** The reason why the widget cannot build a pool from the line. */
 export type LineIssue =

@@ -1,12 +1,12 @@
 /** Computes the results that the capacity calculator shows for a design. */
-import { type Move, nextMoves, type VdevShape } from '../../../simulator/zfs/next-moves.ts';
+import { type Move, nextMoves, type VdevShape } from '#simulator/zfs/next-moves.ts';
 import {
   type Survival,
   type SurvivalChance,
   survivalChances,
   survivalOf,
   toleratedFailures,
-} from '../../../simulator/zfs/vdev/survival.ts';
+} from '#simulator/zfs/vdev/survival.ts';
 import { type Design, topLevelsOf } from '../pool-setup/design.ts';
 import { type Problems, problemsOf } from '../pool-setup/problems.ts';
 import { isData, isEssential } from '../pool-setup/purpose.ts';

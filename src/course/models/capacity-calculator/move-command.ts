@@ -1,6 +1,6 @@
 /** Builds the `zpool` command for a change to the pool, using the design's names. */
-import { diskName } from '../../../simulator/hardware/disk-name.ts';
-import { enableExpansion } from '../../../simulator/zfs/planner/format.ts';
+import { diskName } from '#simulator/hardware/disk-name.ts';
+import { enableExpansion } from '#simulator/zfs/planner/format.ts';
 import { type Design, unassignedSlots, vdevKeyword } from '../pool-setup/design.ts';
 import type { ShownMove } from './model.ts';
 

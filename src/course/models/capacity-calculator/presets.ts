@@ -1,5 +1,5 @@
 /** The capacity calculator's presets: the lesson's worked examples, and some designs with surprising results. */
-import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
+import type { Layout } from '#simulator/zfs/vdev/layout.ts';
 import { type CatalogueDisk, type Design, diskCatalogue } from '../pool-setup/design.ts';
 
 const disks = (count: number, disk: CatalogueDisk) =>

@@ -1,5 +1,5 @@
 /** Recommends a ZFS pool layout in the capacity calculator, for the reader's disks and type of data (a `Design`). */
-import { toleratedFailures } from '../../../simulator/zfs/vdev/survival.ts';
+import { toleratedFailures } from '#simulator/zfs/vdev/survival.ts';
 import type { Design } from '../pool-setup/design.ts';
 import { isData } from '../pool-setup/purpose.ts';
 import { capacityOf, effectiveBytes } from './capacity.ts';

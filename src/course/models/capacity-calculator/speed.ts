@@ -2,7 +2,7 @@
  * Estimates a pool's read and write performance in multiples of one disk. It uses only the layout: how many disks
  * work in parallel, not how fast each is.
  */
-import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
+import type { Layout } from '#simulator/zfs/vdev/layout.ts';
 import { type Design, topLevelsOf } from '../pool-setup/design.ts';
 import { isData } from '../pool-setup/purpose.ts';
 

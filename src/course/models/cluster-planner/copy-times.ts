@@ -1,6 +1,6 @@
 /** Estimates for the cluster planner how long backups, a restore and ZFS replication take, and how old each copy can get. */
-import { roundFloatNoise } from '../../../availability/notation/units.ts';
-import { SSH_BYTES_PER_SECOND } from '../../../simulator/storage/speeds.ts';
+import { roundFloatNoise } from '#availability/notation/units.ts';
+import { SSH_BYTES_PER_SECOND } from '#simulator/storage/speeds.ts';
 import { REPLICATION_MINUTES } from '../architecture/mean-times.ts';
 import { replicaAge, replicationRuns } from '../cluster/replication-timeline.ts';
 import type { Disks } from './disks.ts';

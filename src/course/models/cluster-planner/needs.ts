@@ -1,6 +1,6 @@
 /** Defines the cluster planner's inputs (`Needs`) and defaults. Memory is in binary GB, and disk space in decimal TB. */
-import { NEARFULL } from '../../../simulator/ceph/fill-limits.ts';
-import { RESTORE_BYTES_PER_SECOND } from '../../../simulator/storage/speeds.ts';
+import { NEARFULL } from '#simulator/ceph/fill-limits.ts';
+import { RESTORE_BYTES_PER_SECOND } from '#simulator/storage/speeds.ts';
 import { SERVER } from '../architecture/mean-times.ts';
 
 export interface Workload {

@@ -1,5 +1,5 @@
 /** The rounds of a live migration on a time axis, with or without QEMU's auto-converge. */
-import { precopy } from '../../../simulator/migration/memory.ts';
+import { precopy } from '#simulator/migration/memory.ts';
 import { copyLimitS, type PreCopySpec, preCopy } from './precopy.ts';
 
 const GIB = 2 ** 30;

@@ -1,10 +1,10 @@
 /** Implements `zpool add` for the pool tool, with the checks in the same order as the real command. */
 
-import { addErrorText } from '../../../shell/programs/zpool/pool-refusal-text.ts';
-import { overridableText, poolMismatchText, specErrorText } from '../../../shell/programs/zpool/spec-text.ts';
-import type { PlanVdev } from '../../../simulator/zfs/planner/task.ts';
-import { sizeRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
-import { replicationRefusals } from '../../../simulator/zfs/vdev/replication-level.ts';
+import { addErrorText } from '#shell/programs/zpool/pool-refusal-text.ts';
+import { overridableText, poolMismatchText, specErrorText } from '#shell/programs/zpool/spec-text.ts';
+import type { PlanVdev } from '#simulator/zfs/planner/task.ts';
+import { sizeRefusal } from '#simulator/zfs/vdev/parse-vdev-spec.ts';
+import { replicationRefusals } from '#simulator/zfs/vdev/replication-level.ts';
 import { isAuxiliary, isData, isEssential, purposeProperty } from '../pool-setup/purpose.ts';
 import { ASHIFT, POOL } from './levels.ts';
 import { type AddMove, layoutOfMove } from './move.ts';

@@ -3,14 +3,14 @@
  * with the simulated shell's `zpool`.
  */
 
-import { reasonText } from '../../../shell/programs/zpool/refusal-text.ts';
-import { attachRefusal, removeRefusal } from '../../../simulator/zfs/next-moves.ts';
-import { vdevName } from '../../../simulator/zfs/planner/format.ts';
-import { hasParity } from '../../../simulator/zfs/planner/goal.ts';
-import { acceptsSize, onDisks, vdevBytes } from '../../../simulator/zfs/planner/space.ts';
-import { smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
-import type { PlanDisk, PlanTask } from '../../../simulator/zfs/planner/task.ts';
-import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';
+import { reasonText } from '#shell/programs/zpool/refusal-text.ts';
+import { attachRefusal, removeRefusal } from '#simulator/zfs/next-moves.ts';
+import { vdevName } from '#simulator/zfs/planner/format.ts';
+import { hasParity } from '#simulator/zfs/planner/goal.ts';
+import { acceptsSize, onDisks, vdevBytes } from '#simulator/zfs/planner/space.ts';
+import { smallestDiskBytes } from '#simulator/zfs/planner/state.ts';
+import type { PlanDisk, PlanTask } from '#simulator/zfs/planner/task.ts';
+import type { PoolRefusal } from '#simulator/zfs/pool/refusal.ts';
 import type { PoolFacts } from '../pool-setup/pool-facts.ts';
 import { isAuxiliary, isData, isEssential } from '../pool-setup/purpose.ts';
 import { applyAdd } from './add.ts';

@@ -1,6 +1,6 @@
 /** Computes a ZFS pool's capacity for the tool "Expand a ZFS pool". It assumes that `zpool online -e` is run. */
-import { geometryOf, listedBytes, rewrittenBytes, vdevBytes } from '../../../simulator/zfs/planner/space.ts';
-import { deflateRatio } from '../../../simulator/zfs/space/allocation.ts';
+import { geometryOf, listedBytes, rewrittenBytes, vdevBytes } from '#simulator/zfs/planner/space.ts';
+import { deflateRatio } from '#simulator/zfs/space/allocation.ts';
 import type { PoolVdev } from './pool.ts';
 
 /** The correction from the calculated size to the size in the reader's pasted `zfs list`. 0 for other pools. */

@@ -1,6 +1,6 @@
 /** A change to the reader's pool that is shown but not yet made: the disks to buy, and the moves with their results. */
-import { planInSteps } from '../../../simulator/zfs/planner/plan.ts';
-import type { PlanAnswer, PlanTask, WantedVdev } from '../../../simulator/zfs/planner/task.ts';
+import { planInSteps } from '#simulator/zfs/planner/plan.ts';
+import type { PlanAnswer, PlanTask, WantedVdev } from '#simulator/zfs/planner/task.ts';
 import type { Task } from '../../base/task.ts';
 import { leastUsedBytes } from './apply.ts';
 import { offsetOf, usableBytes } from './capacity.ts';

@@ -2,8 +2,8 @@
  * Turns the reader's changes in "Expand a ZFS pool" into shell commands (`Step`) for a pool with `autoexpand=off`. A
  * `Move` is one `zpool` operation, and an `Attempt` is a move with the pool before it and its result.
  */
-import { enableExpansion, vdevName } from '../../../simulator/zfs/planner/format.ts';
-import { vdevBytes } from '../../../simulator/zfs/planner/space.ts';
+import { enableExpansion, vdevName } from '#simulator/zfs/planner/format.ts';
+import { vdevBytes } from '#simulator/zfs/planner/space.ts';
 import type { PoolFacts } from '../pool-setup/pool-facts.ts';
 import { isAuxiliary, isEssential, purposeOf } from '../pool-setup/purpose.ts';
 import type { Attempt } from './game.ts';

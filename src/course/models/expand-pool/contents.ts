@@ -1,8 +1,8 @@
 /** Places a pool's sample blocks at the start, and redistributes them after moves. */
 
-import { usedDiskBytes, vdevBytes } from '../../../simulator/zfs/planner/space.ts';
-import { diskSizes, smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
-import type { PlanDisk, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
+import { usedDiskBytes, vdevBytes } from '#simulator/zfs/planner/space.ts';
+import { diskSizes, smallestDiskBytes } from '#simulator/zfs/planner/state.ts';
+import type { PlanDisk, PlanVdev } from '#simulator/zfs/planner/task.ts';
 import { type Block, type FilledDisk, fillDisks, type Scale, sampleBlocks } from '../pool-setup/blocks.ts';
 import { isAuxiliary, isData } from '../pool-setup/purpose.ts';
 import { emptyVdev, type Pool, type PoolVdev } from './pool.ts';

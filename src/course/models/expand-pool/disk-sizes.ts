@@ -1,5 +1,5 @@
 /** The disk sizes that shops sell. */
-import { isLarger } from '../../../simulator/zfs/planner/disk-choice.ts';
+import { isLarger } from '#simulator/zfs/planner/disk-choice.ts';
 import { diskCatalogue, diskSizeRange } from '../pool-setup/design.ts';
 
 const HARD_DISK_TB = [1, 2, 3, 4, 6, 8, 10, 12, 14, 16, 18, 20, 22, 24, 26, 28, 30];

@@ -2,9 +2,9 @@
  * Carries what is known about a pasted pool's disks over to the pool after an edit of its form. An edit moves disks to
  * other slots, and their names and histories must move with them.
  */
-import { diskName } from '../../../simulator/hardware/disk-name.ts';
-import { vdevName } from '../../../simulator/zfs/planner/format.ts';
-import { isEssential, vdevKey } from '../../../simulator/zfs/planner/state.ts';
+import { diskName } from '#simulator/hardware/disk-name.ts';
+import { vdevName } from '#simulator/zfs/planner/format.ts';
+import { isEssential, vdevKey } from '#simulator/zfs/planner/state.ts';
 import type { PoolFacts } from '../pool-setup/pool-facts.ts';
 import type { Origins } from '../pool-setup/row-groups.ts';
 import { mayBoot } from './boot-pool.ts';

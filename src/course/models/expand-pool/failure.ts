@@ -1,6 +1,6 @@
 /** Computes the effect of failed disks on a pool. */
-import type { PlanDisk, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
-import { type Survival, survivalOf, toleratedFailures } from '../../../simulator/zfs/vdev/survival.ts';
+import type { PlanDisk, PlanVdev } from '#simulator/zfs/planner/task.ts';
+import { type Survival, survivalOf, toleratedFailures } from '#simulator/zfs/vdev/survival.ts';
 import { isEssential } from '../pool-setup/purpose.ts';
 
 /** How many more disks the vdev can lose. Negative once it is lost. */

@@ -2,8 +2,8 @@
  * The state of "Expand a ZFS pool". A `Game` is an initial pool (a puzzle's, or with the level `free` the reader's own),
  * an OpenZFS version and a list of moves, which are `zpool` commands. Everything else is computed by replaying them.
  */
-import { poolKey } from '../../../simulator/zfs/planner/state.ts';
-import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
+import { poolKey } from '#simulator/zfs/planner/state.ts';
+import type { OpenZfsVersion } from '#simulator/zfs/types.ts';
 import { applyMove, type Conditions } from './apply.ts';
 import { usableBytes } from './capacity.ts';
 import { poolSurvival } from './failure.ts';

@@ -1,8 +1,8 @@
 /** The levels of the vdev expansion game. Links store level ids and disk names, so released levels must not change. */
 
-import { diskName } from '../../../simulator/hardware/disk-name.ts';
-import type { WantedVdev } from '../../../simulator/zfs/planner/task.ts';
-import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
+import { diskName } from '#simulator/hardware/disk-name.ts';
+import type { WantedVdev } from '#simulator/zfs/planner/task.ts';
+import type { Layout } from '#simulator/zfs/vdev/layout.ts';
 import { createPool } from './contents.ts';
 import type { Goal } from './goal.ts';
 import type { Pool } from './pool.ts';

@@ -1,5 +1,5 @@
 /** Formats and parses the moves of the pool tool. A move is named by its first `zpool` command. */
-import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
+import type { Layout } from '#simulator/zfs/vdev/layout.ts';
 import {
   type HasPurpose,
   isAuxiliary,

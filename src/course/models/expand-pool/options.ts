@@ -2,11 +2,11 @@
  * The options for expanding a pool, which "Expand a ZFS pool" lists as "Ways to get more space". This module only
  * proposes target layouts. The planner decides which of them ZFS allows, and supplies the commands.
  */
-import { isLarger } from '../../../simulator/zfs/planner/disk-choice.ts';
-import { usedDiskBytes } from '../../../simulator/zfs/planner/space.ts';
-import { diskSizes, smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
-import type { PlanVdev, WantedVdev } from '../../../simulator/zfs/planner/task.ts';
-import { toleratedFailures } from '../../../simulator/zfs/vdev/survival.ts';
+import { isLarger } from '#simulator/zfs/planner/disk-choice.ts';
+import { usedDiskBytes } from '#simulator/zfs/planner/space.ts';
+import { diskSizes, smallestDiskBytes } from '#simulator/zfs/planner/state.ts';
+import type { PlanVdev, WantedVdev } from '#simulator/zfs/planner/task.ts';
+import { toleratedFailures } from '#simulator/zfs/vdev/survival.ts';
 import { runSync } from '../../base/task.ts';
 import { maxRackSlots } from '../pool-setup/design.ts';
 import { problemsOf } from '../pool-setup/problems.ts';

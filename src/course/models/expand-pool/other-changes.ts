@@ -2,12 +2,12 @@
  * The changes that "Expand a ZFS pool" lists under "What about …", such as more parity or one disk fewer. Each is tried
  * on the reader's pool. ZFS refuses most of them, or they leave the pool less safe.
  */
-import { diskName } from '../../../simulator/hardware/disk-name.ts';
-import { vdevName } from '../../../simulator/zfs/planner/format.ts';
-import { hasParity } from '../../../simulator/zfs/planner/goal.ts';
-import { diskSizes, smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
-import type { PlanVdev, WantedVdev } from '../../../simulator/zfs/planner/task.ts';
-import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
+import { diskName } from '#simulator/hardware/disk-name.ts';
+import { vdevName } from '#simulator/zfs/planner/format.ts';
+import { hasParity } from '#simulator/zfs/planner/goal.ts';
+import { diskSizes, smallestDiskBytes } from '#simulator/zfs/planner/state.ts';
+import type { PlanVdev, WantedVdev } from '#simulator/zfs/planner/task.ts';
+import type { Layout } from '#simulator/zfs/vdev/layout.ts';
 import { runSync } from '../../base/task.ts';
 import { maxRackSlots } from '../pool-setup/design.ts';
 import { isData } from '../pool-setup/purpose.ts';

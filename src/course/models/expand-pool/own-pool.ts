@@ -2,10 +2,10 @@
  * Converts between the pool that the reader has entered or pasted in "Expand a ZFS pool" (`OwnPool`) and the simulated
  * `Pool`. A setup's `rack` lists the disk sizes, and its vdevs refer to disks by their index (slot) in that list.
  */
-import { diskName } from '../../../simulator/hardware/disk-name.ts';
-import { geometryOf, listedBytes, vdevBytes } from '../../../simulator/zfs/planner/space.ts';
-import { poolKey, vdevKey } from '../../../simulator/zfs/planner/state.ts';
-import type { PlanVdev, SizedVdev } from '../../../simulator/zfs/planner/task.ts';
+import { diskName } from '#simulator/hardware/disk-name.ts';
+import { geometryOf, listedBytes, vdevBytes } from '#simulator/zfs/planner/space.ts';
+import { poolKey, vdevKey } from '#simulator/zfs/planner/state.ts';
+import type { PlanVdev, SizedVdev } from '#simulator/zfs/planner/task.ts';
 import { diskCatalogue, maxRackSlots, unassignedSlots } from '../pool-setup/design.ts';
 import { type PoolFacts, sharesDiskSize, type VdevHistory } from '../pool-setup/pool-facts.ts';
 import { byPurpose, isData, purposeProperty } from '../pool-setup/purpose.ts';

@@ -1,8 +1,8 @@
 /** What a plan's answer means for the reader: space that larger disks leave unused, and disks that are missing. */
-import { isLarger } from '../../../simulator/zfs/planner/disk-choice.ts';
-import { vdevName } from '../../../simulator/zfs/planner/format.ts';
-import { smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
-import type { PlanAnswer, ReachedVdev } from '../../../simulator/zfs/planner/task.ts';
+import { isLarger } from '#simulator/zfs/planner/disk-choice.ts';
+import { vdevName } from '#simulator/zfs/planner/format.ts';
+import { smallestDiskBytes } from '#simulator/zfs/planner/state.ts';
+import type { PlanAnswer, ReachedVdev } from '#simulator/zfs/planner/task.ts';
 
 interface SizeNote {
   readonly vdev: string;

@@ -1,5 +1,5 @@
 /** A pool with a target layout, as `<FromAToB>` and its links describe it. */
-import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
+import type { OpenZfsVersion } from '#simulator/zfs/types.ts';
 import { type CatalogueDisk, diskCatalogue } from '../pool-setup/design.ts';
 import type { VdevKind } from '../pool-setup/edit.ts';
 import { type DiskRow, fromRows, type PoolRows, type VdevRow } from '../pool-setup/rows.ts';

@@ -1,7 +1,7 @@
 /** The pool tool's commands for an existing pool, in a form that is safe to paste in one go. */
-import { isAtLeast } from '../../../simulator/zfs/features.ts';
-import { isEssential } from '../../../simulator/zfs/planner/state.ts';
-import type { PlanStep, PlanTask, Rebuild } from '../../../simulator/zfs/planner/task.ts';
+import { isAtLeast } from '#simulator/zfs/features.ts';
+import { isEssential } from '#simulator/zfs/planner/state.ts';
+import type { PlanStep, PlanTask, Rebuild } from '#simulator/zfs/planner/task.ts';
 import { chained } from '../pool-setup/chain.ts';
 import { withLeastForce } from '../pool-setup/force.ts';
 

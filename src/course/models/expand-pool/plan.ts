@@ -1,11 +1,11 @@
 /** Plans the change from the reader's pool to any target layout, and buys the disks that it lacks. */
 
-import { featuresOf } from '../../../simulator/zfs/features.ts';
-import { addRefusal, type MoveRefusal } from '../../../simulator/zfs/next-moves.ts';
-import { listedBytes } from '../../../simulator/zfs/planner/space.ts';
-import { poolKey } from '../../../simulator/zfs/planner/state.ts';
-import type { WantedVdev } from '../../../simulator/zfs/planner/task.ts';
-import { type SpecRefusal, sizeRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
+import { featuresOf } from '#simulator/zfs/features.ts';
+import { addRefusal, type MoveRefusal } from '#simulator/zfs/next-moves.ts';
+import { listedBytes } from '#simulator/zfs/planner/space.ts';
+import { poolKey } from '#simulator/zfs/planner/state.ts';
+import type { WantedVdev } from '#simulator/zfs/planner/task.ts';
+import { type SpecRefusal, sizeRefusal } from '#simulator/zfs/vdev/parse-vdev-spec.ts';
 import type { Task } from '../../base/task.ts';
 import { maxRackSlots, topLevelsOf } from '../pool-setup/design.ts';
 import { isData, purposeProperty } from '../pool-setup/purpose.ts';

@@ -1,8 +1,8 @@
 /** The planner's pool model, extended with each vdev's data. */
 
-import { newVdev } from '../../../simulator/zfs/planner/space.ts';
-import type { PlanState } from '../../../simulator/zfs/planner/state.ts';
-import type { PlanDisk, PlanVdev, SizedVdev } from '../../../simulator/zfs/planner/task.ts';
+import { newVdev } from '#simulator/zfs/planner/space.ts';
+import type { PlanState } from '#simulator/zfs/planner/state.ts';
+import type { PlanDisk, PlanVdev, SizedVdev } from '#simulator/zfs/planner/task.ts';
 import type { Block, Scale } from '../pool-setup/blocks.ts';
 
 export interface PoolVdev extends SizedVdev {

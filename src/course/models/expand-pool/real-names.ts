@@ -2,7 +2,7 @@
  * Substitutes the real names of a pasted ZFS pool into the texts and commands of "Expand a ZFS pool". Internally, the
  * pool is always `tank`, its disks are `sda`, `sdb` and so on, and its vdevs are numbered from 0.
  */
-import { shellQuoted } from '../../../shell/programs/core/shell-quote.ts';
+import { shellQuoted } from '#shell/programs/core/shell-quote.ts';
 import { type Design, topLevelsOf } from '../pool-setup/design.ts';
 import { byPurpose } from '../pool-setup/purpose.ts';
 import { POOL } from './levels.ts';

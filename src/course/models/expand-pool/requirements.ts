@@ -3,7 +3,7 @@
  * usage or a feature flag. A move is one `zpool` operation, and an `Attempt` is a move with the pool before it and its
  * result. `PoolFacts` marks each value of the pool as `given`, `derived` or `assumed`.
  */
-import { vdevName } from '../../../simulator/zfs/planner/format.ts';
+import { vdevName } from '#simulator/zfs/planner/format.ts';
 import type { Feature, PoolFacts } from '../pool-setup/pool-facts.ts';
 import { isEssential } from '../pool-setup/purpose.ts';
 import { reportedBytes, usageLimit } from './capacity.ts';

@@ -1,5 +1,5 @@
 /** Finds out whether moves can be reversed by trying the opposite commands. */
-import { vdevName } from '../../../simulator/zfs/planner/format.ts';
+import { vdevName } from '#simulator/zfs/planner/format.ts';
 import { purposeProperty } from '../pool-setup/purpose.ts';
 import { applyMove, type Conditions } from './apply.ts';
 import type { Attempt } from './game.ts';

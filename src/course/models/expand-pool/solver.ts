@@ -1,9 +1,9 @@
 /** Finds the fewest moves from a pool to any layout that meets the level's goal. */
 
-import { vdevName } from '../../../simulator/zfs/planner/format.ts';
-import { onePerSize, stateKey } from '../../../simulator/zfs/planner/state.ts';
-import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
-import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
+import { vdevName } from '#simulator/zfs/planner/format.ts';
+import { onePerSize, stateKey } from '#simulator/zfs/planner/state.ts';
+import type { PlanDisk } from '#simulator/zfs/planner/task.ts';
+import type { OpenZfsVersion } from '#simulator/zfs/types.ts';
 import { applyMove } from './apply.ts';
 import { meetsGoal } from './goal.ts';
 import type { Level } from './levels.ts';

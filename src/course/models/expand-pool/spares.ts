@@ -1,6 +1,6 @@
 /** Works out which hot spares take over in a failure test, as the ZFS event daemon would. */
 
-import { acceptsSize } from '../../../simulator/zfs/planner/space.ts';
+import { acceptsSize } from '#simulator/zfs/planner/space.ts';
 import { isData } from '../pool-setup/purpose.ts';
 import { fatalLoss } from './failure.ts';
 import { type Pool, vdevOfDisk } from './pool.ts';

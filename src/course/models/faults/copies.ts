@@ -1,19 +1,19 @@
 /** The replicas of guests' disks on other nodes, and their age. Loaded together with the simulator. */
-import type { World } from '../../../simulator/cluster.ts';
-import { GUEST_PARSERS, guestPath } from '../../../simulator/guests/config.ts';
-import { attachedDisks } from '../../../simulator/guests/disks.ts';
-import { missingWrites } from '../../../simulator/guests/written-data.ts';
-import { entryAt } from '../../../simulator/pmxcfs/database.ts';
-import { type GuestFile, guestsOf } from '../../../simulator/pmxcfs/guests.ts';
-import { storedJobsOf } from '../../../simulator/replication/jobs.ts';
-import { stateOf } from '../../../simulator/replication/state.ts';
-import type { JobState, ReplicationJob } from '../../../simulator/replication/types.ts';
-import { snapshotName } from '../../../simulator/replication/volumes.ts';
-import { readStorages, STORAGE_CFG } from '../../../simulator/storage/config.ts';
-import { storageOf } from '../../../simulator/storage/volume-id.ts';
-import { guestLabel } from '../../../simulator/story/outages.ts';
-import type { Dataset } from '../../../simulator/zfs/dataset-types.ts';
-import { lastHeartbeatMsOf } from '../../../simulator/zfs/guest-workload.ts';
+import type { World } from '#simulator/cluster.ts';
+import { GUEST_PARSERS, guestPath } from '#simulator/guests/config.ts';
+import { attachedDisks } from '#simulator/guests/disks.ts';
+import { missingWrites } from '#simulator/guests/written-data.ts';
+import { entryAt } from '#simulator/pmxcfs/database.ts';
+import { type GuestFile, guestsOf } from '#simulator/pmxcfs/guests.ts';
+import { storedJobsOf } from '#simulator/replication/jobs.ts';
+import { stateOf } from '#simulator/replication/state.ts';
+import type { JobState, ReplicationJob } from '#simulator/replication/types.ts';
+import { snapshotName } from '#simulator/replication/volumes.ts';
+import { readStorages, STORAGE_CFG } from '#simulator/storage/config.ts';
+import { storageOf } from '#simulator/storage/volume-id.ts';
+import { guestLabel } from '#simulator/story/outages.ts';
+import type { Dataset } from '#simulator/zfs/dataset-types.ts';
+import { lastHeartbeatMsOf } from '#simulator/zfs/guest-workload.ts';
 import type { DrawnCopy } from './parts.ts';
 import { replicationState, secondsUntilRetry } from './replication-state.ts';
 

@@ -1,10 +1,10 @@
 /** Summarises the current state of a cluster as a list of facts. Loaded together with the simulator. */
-import type { Forecast } from '../../../shell/forecast.ts';
-import { copiesText, ioState } from '../../../simulator/ceph/on-demand.ts';
-import type { World } from '../../../simulator/cluster.ts';
-import { CONFIG_PATH } from '../../../simulator/quorum/config-check.ts';
-import { linkViews } from '../../../simulator/quorum/views.ts';
-import { lastOutage, type Obstacle, type Outage } from '../../../simulator/story/outages.ts';
+import type { Forecast } from '#shell/forecast.ts';
+import { copiesText, ioState } from '#simulator/ceph/on-demand.ts';
+import type { World } from '#simulator/cluster.ts';
+import { CONFIG_PATH } from '#simulator/quorum/config-check.ts';
+import { linkViews } from '#simulator/quorum/views.ts';
+import { lastOutage, type Obstacle, type Outage } from '#simulator/story/outages.ts';
 import type { HostMembership, VoteCount } from './membership.ts';
 import { type DrawnCopy, type HostUnit, isHostUnit, isIntact, type Rack } from './parts.ts';
 import { isBroken } from './replication-state.ts';

@@ -1,10 +1,10 @@
 /** Builds the simulator inputs that break or repair a part of the cluster. Loaded together with the simulator. */
-import type { World } from '../../../simulator/cluster.ts';
-import { VM } from '../../../simulator/guests/kinds.ts';
-import { othersIn } from '../../../simulator/hardware/path-cuts.ts';
-import type { Fault } from '../../../simulator/hardware/types.ts';
-import type { Input } from '../../../simulator/kernel/types.ts';
-import { faultRefusal } from '../../../simulator/os/faults.ts';
+import type { World } from '#simulator/cluster.ts';
+import { VM } from '#simulator/guests/kinds.ts';
+import { othersIn } from '#simulator/hardware/path-cuts.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import type { Input } from '#simulator/kernel/types.ts';
+import { faultRefusal } from '#simulator/os/faults.ts';
 import type { FailureMode, Part } from './parts.ts';
 
 /** One-way delay of a slow network, more than the Corosync token of a small cluster tolerates. */

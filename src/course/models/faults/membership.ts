@@ -1,8 +1,8 @@
 /** Each node's own view of its cluster: state, votes and members. */
-import type { World } from '../../../simulator/cluster.ts';
-import { canReach } from '../../../simulator/hardware/reachability.ts';
-import type { Host } from '../../../simulator/hardware/types.ts';
-import { quorumView } from '../../../simulator/quorum/views.ts';
+import type { World } from '#simulator/cluster.ts';
+import { canReach } from '#simulator/hardware/reachability.ts';
+import type { Host } from '#simulator/hardware/types.ts';
+import { quorumView } from '#simulator/quorum/views.ts';
 
 export type HostState = 'off' | 'starting' | 'alone' | 'quorate' | 'blocked';
 

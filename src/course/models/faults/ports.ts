@@ -1,7 +1,7 @@
 /** A host's network ports and the directions in which they carry traffic. Loaded together with the simulator. */
-import type { World } from '../../../simulator/cluster.ts';
-import { dropsAll, othersIn } from '../../../simulator/hardware/path-cuts.ts';
-import type { Host, Nic } from '../../../simulator/hardware/types.ts';
+import type { World } from '#simulator/cluster.ts';
+import { dropsAll, othersIn } from '#simulator/hardware/path-cuts.ts';
+import type { Host, Nic } from '#simulator/hardware/types.ts';
 import type { DrawnPort } from './parts.ts';
 
 function workingDirections(

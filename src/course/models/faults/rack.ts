@@ -2,13 +2,13 @@
  * Builds the rack view of a World, from the witness at the top to the UPS at the bottom. Loaded together with the
  * simulator.
  */
-import type { World } from '../../../simulator/cluster.ts';
-import { guestKindOf } from '../../../simulator/guests/kinds.ts';
-import { dueReset } from '../../../simulator/ha/live/watchdog.ts';
-import type { Host } from '../../../simulator/hardware/types.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
-import { type GuestFile, guestsOf } from '../../../simulator/pmxcfs/guests.ts';
-import { CONFIG_PATH } from '../../../simulator/quorum/config-check.ts';
+import type { World } from '#simulator/cluster.ts';
+import { guestKindOf } from '#simulator/guests/kinds.ts';
+import { dueReset } from '#simulator/ha/live/watchdog.ts';
+import type { Host } from '#simulator/hardware/types.ts';
+import { isWritable } from '#simulator/pmxcfs/cluster-status.ts';
+import { type GuestFile, guestsOf } from '#simulator/pmxcfs/guests.ts';
+import { CONFIG_PATH } from '#simulator/quorum/config-check.ts';
 import { copiesOf } from './copies.ts';
 import { type HostMembership, hostMemberships } from './membership.ts';
 import type { DrawnCopy, DrawnGuest, FailureMode, HostUnit, Rack, SharedUnit } from './parts.ts';

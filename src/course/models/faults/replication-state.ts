@@ -1,15 +1,15 @@
 /** Derives the state of a replication job from the World. Every picture, counter and sentence uses this state. */
 
-import type { World } from '../../../simulator/cluster.ts';
-import { isUnitActive } from '../../../simulator/os/units.ts';
-import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
-import { canReachNode } from '../../../simulator/pmxcfs/host-address.ts';
-import { localJobs } from '../../../simulator/replication/due.ts';
-import { stateOf } from '../../../simulator/replication/state.ts';
-import { networkFailure, trafficOf } from '../../../simulator/replication/traffic.ts';
-import type { ReplicationJob } from '../../../simulator/replication/types.ts';
-import { isEventOfType } from '../../../simulator/story/event-steps.ts';
+import type { World } from '#simulator/cluster.ts';
+import { isUnitActive } from '#simulator/os/units.ts';
+import { epochSecondsOf } from '#simulator/os/wall-clock.ts';
+import { isWritable } from '#simulator/pmxcfs/cluster-status.ts';
+import { canReachNode } from '#simulator/pmxcfs/host-address.ts';
+import { localJobs } from '#simulator/replication/due.ts';
+import { stateOf } from '#simulator/replication/state.ts';
+import { networkFailure, trafficOf } from '#simulator/replication/traffic.ts';
+import type { ReplicationJob } from '#simulator/replication/types.ts';
+import { isEventOfType } from '#simulator/story/event-steps.ts';
 
 /**
  * The states in which replication does not work. `failed`: the last run failed. `unreachable`: the source cannot

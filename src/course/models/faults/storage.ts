@@ -1,11 +1,11 @@
 /** A host's disks, grouped by pool. Loaded together with the simulator. */
-import type { World } from '../../../simulator/cluster.ts';
-import type { Disk, Host } from '../../../simulator/hardware/types.ts';
-import { isLeafOnDisk } from '../../../simulator/zfs/pool/event-daemon.ts';
-import { isFullPool } from '../../../simulator/zfs/space/full-pool.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import { poolLeaves } from '../../../simulator/zfs/vdev/tree.ts';
-import { poolStateName } from '../../../simulator/zfs/views/pool-tree.ts';
+import type { World } from '#simulator/cluster.ts';
+import type { Disk, Host } from '#simulator/hardware/types.ts';
+import { isLeafOnDisk } from '#simulator/zfs/pool/event-daemon.ts';
+import { isFullPool } from '#simulator/zfs/space/full-pool.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { poolLeaves } from '#simulator/zfs/vdev/tree.ts';
+import { poolStateName } from '#simulator/zfs/views/pool-tree.ts';
 import type { DrawnDisk, DrawnPool, HostUnit } from './parts.ts';
 
 function drawnDisk(host: string, disk: Disk, note: string | undefined): DrawnDisk {

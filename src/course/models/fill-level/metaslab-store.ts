@@ -2,14 +2,14 @@
  * Models allocation in a vdev through the free ranges of its metaslabs. Follows OpenZFS: segment-based weighting,
  * next-fit with a cursor, and best-fit in metaslabs that run low. States are immutable.
  */
-import { bestFit, isBestFit, nextFit } from '../../../simulator/zfs/space/metaslab-search.ts';
+import { bestFit, isBestFit, nextFit } from '#simulator/zfs/space/metaslab-search.ts';
 import {
   isHeavier,
   type SegmentWeight,
   segmentWeight,
   shouldSwitchMetaslab,
-} from '../../../simulator/zfs/space/metaslab-weight.ts';
-import { lengthOf, type Ranges, subtractRanges, uniteRanges } from '../../../simulator/zfs/space/ranges.ts';
+} from '#simulator/zfs/space/metaslab-weight.ts';
+import { lengthOf, type Ranges, subtractRanges, uniteRanges } from '#simulator/zfs/space/ranges.ts';
 
 /** The allocation strategy within a metaslab: switching as OpenZFS does, or fixed. */
 export type Search = 'zfs' | 'next-fit' | 'best-fit';

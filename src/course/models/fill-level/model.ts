@@ -1,11 +1,11 @@
 /** The model of the fill level widget: a pool of one 100 GiB disk, filled to a chosen level. */
 
-import { meanFragmentation } from '../../../simulator/zfs/space/fragmentation.ts';
-import { metaslabsOf } from '../../../simulator/zfs/space/metaslabs.ts';
-import { poolSpace } from '../../../simulator/zfs/space/pool-space.ts';
-import { lengthOf, normaliseRanges, type Ranges } from '../../../simulator/zfs/space/ranges.ts';
-import { wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
-import type { TopLevelVdev } from '../../../simulator/zfs/vdev/layout.ts';
+import { meanFragmentation } from '#simulator/zfs/space/fragmentation.ts';
+import { metaslabsOf } from '#simulator/zfs/space/metaslabs.ts';
+import { poolSpace } from '#simulator/zfs/space/pool-space.ts';
+import { lengthOf, normaliseRanges, type Ranges } from '#simulator/zfs/space/ranges.ts';
+import { wholeDiskBytes } from '#simulator/zfs/vdev/device.ts';
+import type { TopLevelVdev } from '#simulator/zfs/vdev/layout.ts';
 import { type Search, usesBestFit } from './metaslab-store.ts';
 import {
   deleteFiles,

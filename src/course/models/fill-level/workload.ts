@@ -1,5 +1,5 @@
 /** The workload that fills the pool: it writes and deletes files of random sizes, deterministically for a seed. */
-import { drawInt } from '../../../simulator/kernel/random.ts';
+import { drawInt } from '#simulator/kernel/random.ts';
 import {
   allocateBlocks,
   type Extent,

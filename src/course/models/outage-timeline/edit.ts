@@ -1,6 +1,6 @@
 /** Edits the outages on the timeline. */
-import { hoursOf } from '../../../availability/notation/time-unit.ts';
-import { normaliseOutages, type Outage } from '../../../availability/observed.ts';
+import { hoursOf } from '#availability/notation/time-unit.ts';
+import { normaliseOutages, type Outage } from '#availability/observed.ts';
 import {
   type DrawnOutage,
   maximumOutages,

@@ -1,18 +1,18 @@
 /** The model of the outage timeline: a recorded period, its outages, the mean times and both MTBF conventions. */
-import type { Range } from '../../../availability/issue.ts';
-import { type Duration, durationIn, hoursOf } from '../../../availability/notation/time-unit.ts';
+import type { Range } from '#availability/issue.ts';
+import { type Duration, durationIn, hoursOf } from '#availability/notation/time-unit.ts';
 import {
   normaliseOutages,
   type ObservedResult,
   type Outage,
   observedAvailability,
-} from '../../../availability/observed.ts';
+} from '#availability/observed.ts';
 import {
   availabilityFromRepair,
   type MtbfConvention,
   type RepairResult,
   validateRepair,
-} from '../../../availability/repair.ts';
+} from '#availability/repair.ts';
 
 /** An outage as entered in its two form fields. */
 export interface DrawnOutage {

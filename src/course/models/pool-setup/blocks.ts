@@ -1,9 +1,9 @@
 /** Sample blocks that represent a pool's data, and the placement of their sectors on the disks. */
 
-import { smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
-import type { PlanDisk, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
-import type { BlockAllocation, Layout } from '../../../simulator/zfs/vdev/layout.ts';
-import { type RaidzBlock, raidzAllocation } from '../../../simulator/zfs/vdev/raidz.ts';
+import { smallestDiskBytes } from '#simulator/zfs/planner/state.ts';
+import type { PlanDisk, PlanVdev } from '#simulator/zfs/planner/task.ts';
+import type { BlockAllocation, Layout } from '#simulator/zfs/vdev/layout.ts';
+import { type RaidzBlock, raidzAllocation } from '#simulator/zfs/vdev/raidz.ts';
 
 type Vdev = Pick<PlanVdev, 'layout' | 'disks'>;
 

@@ -1,8 +1,8 @@
 /** A ZFS pool design as plain data: a rack of disks, and the vdevs built from them. */
-import { zfsSandboxLimits } from '../../../simulator/scenarios/zfs-sandbox-name.ts';
-import { OPENZFS_VERSIONS } from '../../../simulator/zfs/features.ts';
-import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
-import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
+import { zfsSandboxLimits } from '#simulator/scenarios/zfs-sandbox-name.ts';
+import { OPENZFS_VERSIONS } from '#simulator/zfs/features.ts';
+import type { OpenZfsVersion } from '#simulator/zfs/types.ts';
+import type { Layout } from '#simulator/zfs/vdev/layout.ts';
 import type { HasPurpose } from './purpose.ts';
 
 /** The number of slots in the rack. */

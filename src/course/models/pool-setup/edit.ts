@@ -1,6 +1,6 @@
 /** The kinds of vdev that the forms offer, and the order of a design's vdevs. */
-import { defaultDraidData } from '../../../simulator/zfs/vdev/draid-spec.ts';
-import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
+import { defaultDraidData } from '#simulator/zfs/vdev/draid-spec.ts';
+import type { Layout } from '#simulator/zfs/vdev/layout.ts';
 import type { DesignVdev } from './design.ts';
 import { purposeOf, purposes } from './purpose.ts';
 

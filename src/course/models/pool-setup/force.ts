@@ -1,6 +1,6 @@
 /** Replaces `-f` in the suggested `zpool` commands with a narrower option, because `-f` also overwrites disks in use. */
-import { isAtLeast } from '../../../simulator/zfs/features.ts';
-import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
+import { isAtLeast } from '#simulator/zfs/features.ts';
+import type { OpenZfsVersion } from '#simulator/zfs/types.ts';
 
 const ALLOW_MISMATCH = '--allow-replication-mismatch';
 

@@ -1,7 +1,7 @@
 /** Types and checks for passing a pool from one pool tool to another. */
 
-import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
-import { sizeRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
+import type { OpenZfsVersion } from '#simulator/zfs/types.ts';
+import { sizeRefusal } from '#simulator/zfs/vdev/parse-vdev-spec.ts';
 import type { Source } from './pool-facts.ts';
 import { isData } from './purpose.ts';
 import type { PoolSetup } from './setup.ts';

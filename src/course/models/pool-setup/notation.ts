@@ -4,8 +4,8 @@
  * dRAID also has its data disks and spares: `draid2_4_1.0-7`. Any role but data comes first:
  * `special.mirror.6-7~cache.stripe.8`.
  */
-import { readRuns, writeRuns } from '../../../simulator/scenarios/run-length.ts';
-import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
+import { readRuns, writeRuns } from '#simulator/scenarios/run-length.ts';
+import type { Layout } from '#simulator/zfs/vdev/layout.ts';
 import { catalogueDisks, type DesignVdev, diskCatalogue, diskSizeRange, maxRackSlots } from './design.ts';
 import { allowsLayout, isData, purposes } from './purpose.ts';
 

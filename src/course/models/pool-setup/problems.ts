@@ -1,12 +1,9 @@
 /** Finds the reasons why `zpool create` would reject a design: hard errors, and those that `-f` overrides. */
 
-import { isAtLeast } from '../../../simulator/zfs/features.ts';
-import { addRefusal, type MoveRefusal } from '../../../simulator/zfs/next-moves.ts';
-import { type SpecRefusal, sizeRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
-import {
-  type ReplicationRefusal,
-  replicationRefusals,
-} from '../../../simulator/zfs/vdev/replication-level.ts';
+import { isAtLeast } from '#simulator/zfs/features.ts';
+import { addRefusal, type MoveRefusal } from '#simulator/zfs/next-moves.ts';
+import { type SpecRefusal, sizeRefusal } from '#simulator/zfs/vdev/parse-vdev-spec.ts';
+import { type ReplicationRefusal, replicationRefusals } from '#simulator/zfs/vdev/replication-level.ts';
 import { type Design, type DesignVdev, topLevelsOf } from './design.ts';
 import { isEssential, SPECIAL_SINCE } from './purpose.ts';
 

@@ -1,6 +1,6 @@
 /** The roles that a vdev can have in a pool. */
-import { isEssential, purposeOf } from '../../../simulator/zfs/planner/state.ts';
-import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
+import { isEssential, purposeOf } from '#simulator/zfs/planner/state.ts';
+import type { Layout } from '#simulator/zfs/vdev/layout.ts';
 
 /** The roles, in the order of the command line. All but `data` are keywords of `zpool create` and `zpool add`. */
 export const purposes = ['data', 'special', 'log', 'cache', 'spare'] as const;

@@ -1,5 +1,5 @@
 /** Groups equal vdevs into one row of the form, and proposes the row that a reader adds. */
-import { toleratedFailures } from '../../../simulator/zfs/vdev/survival.ts';
+import { toleratedFailures } from '#simulator/zfs/vdev/survival.ts';
 import { diskCatalogue } from './design.ts';
 import { isData, type Purpose, purposeOf } from './purpose.ts';
 import { type DiskRow, layoutOfRow, sizesOf, type VdevRow } from './rows.ts';

@@ -1,8 +1,8 @@
 /** A pool as rows of a form: one for each vdev, and one for each run of equal free disks. */
-import { diskName } from '../../../simulator/hardware/disk-name.ts';
-import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
-import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
-import { sizeRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
+import { diskName } from '#simulator/hardware/disk-name.ts';
+import type { PlanDisk } from '#simulator/zfs/planner/task.ts';
+import type { Layout } from '#simulator/zfs/vdev/layout.ts';
+import { sizeRefusal } from '#simulator/zfs/vdev/parse-vdev-spec.ts';
 import { type Design, type DesignVdev, unassignedSlots } from './design.ts';
 import { kindOf, layoutOfKind, normalizeVdevs, type VdevKind } from './edit.ts';
 import { type HasPurpose, purposeProperty } from './purpose.ts';

@@ -1,14 +1,14 @@
 /** Builds the game's cluster in the simulator, and turns moves into its inputs. */
-import type { ShellWorld } from '../../../shell/types.ts';
-import { findDisk } from '../../../simulator/hardware/disks.ts';
-import type { Fault } from '../../../simulator/hardware/types.ts';
-import type { Engine } from '../../../simulator/kernel/engine.ts';
-import { cloneWorld } from '../../../simulator/kernel/simulation.ts';
-import { diskKey } from '../../../simulator/os/disks/block-devices.ts';
-import { faultRefusal } from '../../../simulator/os/faults.ts';
-import type { ClusterSpec } from '../../../simulator/scenario.ts';
-import { presets } from '../../../simulator/scenarios/presets.ts';
-import { poolByName } from '../../../simulator/zfs/pool-state.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { findDisk } from '#simulator/hardware/disks.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import type { Engine } from '#simulator/kernel/engine.ts';
+import { cloneWorld } from '#simulator/kernel/simulation.ts';
+import { diskKey } from '#simulator/os/disks/block-devices.ts';
+import { faultRefusal } from '#simulator/os/faults.ts';
+import type { ClusterSpec } from '#simulator/scenario.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
+import { poolByName } from '#simulator/zfs/pool-state.ts';
 import { simulationOf } from '../../start/simulation.ts';
 import type { Start } from '../../start/start.ts';
 import { createShellEngine, GUEST, typeLine } from '../../three-architectures/start.ts';

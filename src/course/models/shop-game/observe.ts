@@ -1,9 +1,9 @@
 /** Watches the simulated cluster as the shop's customers would, and keeps track of where their orders are. */
-import type { ShellWorld } from '../../../shell/types.ts';
-import { isReachedByClients } from '../../../simulator/guests/client-reach.ts';
-import { findGuest } from '../../../simulator/guests/config.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
-import { guestStates, targetId } from '../../../simulator/replication/state.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { isReachedByClients } from '#simulator/guests/client-reach.ts';
+import { findGuest } from '#simulator/guests/config.ts';
+import { isWritable } from '#simulator/pmxcfs/cluster-status.ts';
+import { guestStates, targetId } from '#simulator/replication/state.ts';
 import { GUEST } from '../../three-architectures/start.ts';
 import { poolDisksOf, START_MS } from './cluster.ts';
 import { NODES, type NodeName } from './game.ts';

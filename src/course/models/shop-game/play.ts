@@ -1,8 +1,8 @@
 /** Plays a game in the simulator. Runs in the worker, in the build and in tests. */
-import type { ShellWorld } from '../../../shell/types.ts';
-import { clientView, downtimeMs } from '../../../simulator/experiments/client-view.ts';
-import { masterOf } from '../../../simulator/experiments/failover.ts';
-import type { Engine } from '../../../simulator/kernel/engine.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { clientView, downtimeMs } from '#simulator/experiments/client-view.ts';
+import { masterOf } from '#simulator/experiments/failover.ts';
+import type { Engine } from '#simulator/kernel/engine.ts';
 import { GUEST } from '../../three-architectures/start.ts';
 import { isWon } from './challenges.ts';
 import { applyMove, setUpNewDisk, startEngine } from './cluster.ts';

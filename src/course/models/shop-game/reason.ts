@@ -1,6 +1,6 @@
 /** Names the reason for what the simulator did in a round. It decides no outcome itself. */
-import type { ShellWorld } from '../../../shell/types.ts';
-import { type Obstacle, obstacleOf } from '../../../simulator/story/outages.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { type Obstacle, obstacleOf } from '#simulator/story/outages.ts';
 import { GUEST } from '../../three-architectures/start.ts';
 import { poolDisksOf } from './cluster.ts';
 import { brokenParts, type Game, NODES, type NodeName, type PartId, partOf, partsIn } from './game.ts';

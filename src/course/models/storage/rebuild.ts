@@ -1,5 +1,5 @@
 /** How much a rebuild reads, how long it takes at best, and what a read error costs. */
-import { readErrorProbability, TERABYTE } from '../../../availability/read-errors.ts';
+import { readErrorProbability, TERABYTE } from '#availability/read-errors.ts';
 
 export const ARRAY_LAYOUTS = ['raid5', 'raid6', 'raidz1', 'raidz2', 'mirrors'] as const;
 export type ArrayLayout = (typeof ARRAY_LAYOUTS)[number];

@@ -2,7 +2,7 @@
  * Computes for the picture questions which nodes have quorum after a fault, and where the course's example VM, "the
  * shop", ends up running. A node's "fate" is its outcome. Nodes are identified by their IDs, from 1.
  */
-import { majorityOf } from '../../../simulator/quorum/votequorum.ts';
+import { majorityOf } from '#simulator/quorum/votequorum.ts';
 
 export interface Network {
   /** The number of nodes, including those that are off. */

@@ -3,8 +3,8 @@
  * lesson. A case is one generated question, and its key contains its parameters (`facts`) as base64url JSON, as in
  * `M7-P1~failover-eyJ…`, so stored answers and links stay valid when the bank changes.
  */
-import type { Lang } from '../../../i18n/language.ts';
-import { textSeed } from '../../../simulator/kernel/random.ts';
+import type { Lang } from '#i18n/language.ts';
+import { textSeed } from '#simulator/kernel/random.ts';
 import { isObject, parseJson } from '../../base/json.ts';
 import { fromBase64Url, toBase64Url } from '../../files/base64-url.ts';
 import type { LessonAnchor, PictureQuestion } from '../local-question.ts';

@@ -3,7 +3,7 @@
  * one generator, such as "who keeps quorum?". A case is one of its questions, and `facts` are that case's parameters.
  */
 import type * as z from 'zod/mini';
-import type { Lang } from '../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 
 export const FAMILY_IDS = [
   'quorum',

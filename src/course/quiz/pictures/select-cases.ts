@@ -1,7 +1,7 @@
 /** Samples the questions (cases) of one generator (family) at build time, so that they vary and guessing does not pay. */
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
-import { FALLBACK_LANGUAGE } from '../../../i18n/language.ts';
+import { FALLBACK_LANGUAGE } from '#i18n/language.ts';
 import { shuffledIndexes } from '../shuffle.ts';
 import { type AskedCase, answerOf, type CaseLevel, type CaseSource, NONE, type Random } from './family.ts';
 

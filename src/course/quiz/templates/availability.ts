@@ -2,15 +2,15 @@
  * Quiz question templates that use the availability formulas. Availabilities are in per cent. `slip` is the result of
  * a typical mistake.
  */
-import { interruptionsInBudget } from '../../../availability/budget.ts';
+import { interruptionsInBudget } from '#availability/budget.ts';
 import {
   parallelUnavailability,
   redundantUnavailability,
   seriesUnavailability,
-} from '../../../availability/combine.ts';
-import { downtimeIn, unavailabilityFromDowntime, yearHours } from '../../../availability/downtime.ts';
-import { availabilityFromRepair } from '../../../availability/repair.ts';
-import { requiredMtbf, requiredMttr } from '../../../availability/required.ts';
+} from '#availability/combine.ts';
+import { downtimeIn, unavailabilityFromDowntime, yearHours } from '#availability/downtime.ts';
+import { availabilityFromRepair } from '#availability/repair.ts';
+import { requiredMtbf, requiredMttr } from '#availability/required.ts';
 import { FAILOVER_SECONDS } from '../../models/cluster/failover-seconds.ts';
 import { template } from '../template.ts';
 import { round } from './numbers.ts';

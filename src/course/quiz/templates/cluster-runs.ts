@@ -1,5 +1,5 @@
 /** Quiz question templates whose terminal output or correct answer comes from running the simulated cluster. */
-import { majorityOf } from '../../../simulator/quorum/votequorum.ts';
+import { majorityOf } from '#simulator/quorum/votequorum.ts';
 import { DUAL_NODE } from '../../start/presets.ts';
 import type { GuestSpec, Start } from '../../start/start.ts';
 import { template } from '../template.ts';

@@ -2,9 +2,9 @@
  * Quiz question templates on votes, migration, replication and cluster sizing. `slip` is the result of a typical
  * mistake.
  */
-import { NEARFULL } from '../../../simulator/ceph/fill-limits.ts';
-import { LOCK_LIFETIME_S } from '../../../simulator/ha/types.ts';
-import { majorityOf } from '../../../simulator/quorum/votequorum.ts';
+import { NEARFULL } from '#simulator/ceph/fill-limits.ts';
+import { LOCK_LIFETIME_S } from '#simulator/ha/types.ts';
+import { majorityOf } from '#simulator/quorum/votequorum.ts';
 import { FAILOVER_SECONDS } from '../../models/cluster/failover-seconds.ts';
 import { copyLimitS } from '../../models/cluster/precopy.ts';
 import { template } from '../template.ts';

@@ -1,6 +1,6 @@
 /** Runs the scenario of a quiz question template on the simulator. */
-import type { ShellWorld } from '../../../shell/types.ts';
-import { quorumView } from '../../../simulator/quorum/views.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { quorumView } from '#simulator/quorum/views.ts';
 import { encodeRun } from '../../run/saved-run.ts';
 import { parseScriptLine, playLine } from '../../script/play.ts';
 import { simulationOf } from '../../start/simulation.ts';

@@ -1,9 +1,9 @@
 /**
  * Quiz question templates on parity, rebuilds and the space of ZFS pools. `slip` is the result of a typical mistake.
  */
-import { expectedReadErrors, readErrorProbability, TERABYTE } from '../../../availability/read-errors.ts';
-import { slopBytes } from '../../../simulator/zfs/space/pool-space.ts';
-import { raidzAllocation } from '../../../simulator/zfs/vdev/raidz.ts';
+import { expectedReadErrors, readErrorProbability, TERABYTE } from '#availability/read-errors.ts';
+import { slopBytes } from '#simulator/zfs/space/pool-space.ts';
+import { raidzAllocation } from '#simulator/zfs/vdev/raidz.ts';
 import { installerArcGb } from '../../models/cluster-planner/memory.ts';
 import { xor } from '../../models/storage/xor.ts';
 import { type Pick, template } from '../template.ts';

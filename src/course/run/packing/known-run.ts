@@ -2,9 +2,9 @@
  * A typical saved run, used as the compressor's dictionary. Existing links are decoded with exactly this text, so
  * never change it: a new dictionary needs a new format number.
  */
-import type { Fault } from '../../../simulator/hardware/types.ts';
-import type { JournalEntry } from '../../../simulator/kernel/simulation.ts';
-import type { Input } from '../../../simulator/kernel/types.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import type { JournalEntry } from '#simulator/kernel/simulation.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 
 const TYPED = `
 apt install corosync-qdevice

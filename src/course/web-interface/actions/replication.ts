@@ -1,7 +1,7 @@
 /** The web interface's buttons for replication jobs: Add, Edit, Remove, Log and Schedule now. */
-import { replicationJobRows } from '../../../shell/api/replication.ts';
-import { scheduleProblem } from '../../../simulator/replication/calendar.ts';
-import { DEFAULT_SCHEDULE } from '../../../simulator/replication/jobs.ts';
+import { replicationJobRows } from '#shell/api/replication.ts';
+import { scheduleProblem } from '#simulator/replication/calendar.ts';
+import { DEFAULT_SCHEDULE } from '#simulator/replication/jobs.ts';
 import { type Action, type Context, confirmation } from '../action.ts';
 import { changedOptions, commandLine, readArguments } from '../command-line.ts';
 import { type Field, type Option, optionsFor, type Values } from '../form.ts';

@@ -1,5 +1,5 @@
 /** Finds and parses one JSON or YAML document in pasted lines. API responses are a flat object or a list of them. */
-import { isObject } from '../../../course/base/json.ts';
+import { isObject } from '#course/base/json.ts';
 import type { Line } from '../line.ts';
 
 /**

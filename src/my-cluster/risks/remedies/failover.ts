@@ -1,5 +1,5 @@
 /** Fixes that let a guest start on another node: HA resources and rules. */
-import { LEFTOVER_LOCKS } from '../../../simulator/ha/leftover-locks.ts';
+import { LEFTOVER_LOCKS } from '#simulator/ha/leftover-locks.ts';
 import type { Guest, Node } from '../../inventory.ts';
 import { hasData, isPoolDown } from '../../report/running.ts';
 import { deadUplinks } from '../../report/suitability.ts';

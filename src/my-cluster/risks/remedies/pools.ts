@@ -1,5 +1,5 @@
 /** Fixes for the cluster report's risks about ZFS pools. */
-import { isBootPool } from '../../../course/models/expand-pool/boot-pool.ts';
+import { isBootPool } from '#course/models/expand-pool/boot-pool.ts';
 import type { Inventory, Pool, Vdev } from '../../inventory.ts';
 import type { RiskCode } from '../codes.ts';
 import { failedDisks, isLoneDisk, replacedDisks, unreplacedDisks } from '../pools.ts';

@@ -1,9 +1,9 @@
 /** A host's APT archives (repositories) and whether they are reachable. */
 
-import type { World } from '../../../simulator/cluster.ts';
-import { isOnLink } from '../../../simulator/hardware/ipv4.ts';
-import { passesPackets } from '../../../simulator/hardware/reachability.ts';
-import { configLines, localText } from '../../../simulator/os/files/config-files.ts';
+import type { World } from '#simulator/cluster.ts';
+import { isOnLink } from '#simulator/hardware/ipv4.ts';
+import { passesPackets } from '#simulator/hardware/reachability.ts';
+import { configLines, localText } from '#simulator/os/files/config-files.ts';
 import type { Process } from '../../types.ts';
 import {
   CEPH_RELEASES,

@@ -1,5 +1,5 @@
 /** `apt install`, `remove` and related commands: plan, summary, confirmation, download and unpacking. */
-import type { OsHost } from '../../../simulator/os/types.ts';
+import type { OsHost } from '#simulator/os/types.ts';
 import { NotSimulated, rejectIfListed } from '../../not-simulated.ts';
 import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { archiveOf, candidateOf } from './apt-archive.ts';

@@ -1,5 +1,5 @@
 /** Package downloads, which take simulated time and need internet access. */
-import { ARCHIVE_BYTES_PER_MS, ARCHIVE_REQUEST_MS } from '../../../simulator/os/durations.ts';
+import { ARCHIVE_BYTES_PER_MS, ARCHIVE_REQUEST_MS } from '#simulator/os/durations.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { type Archive, archiveOf, candidateOf, isArchiveReachable, serverName } from './apt-archive.ts';
 import type { AptStyle } from './apt-style.ts';

@@ -1,6 +1,6 @@
 /** `apt list`, `policy`, `search` and `show`: what is installed and what the archives offer. */
 
-import type { OsHost } from '../../../simulator/os/types.ts';
+import type { OsHost } from '#simulator/os/types.ts';
 import { matchesGlob } from '../../language/patterns.ts';
 import { NotSimulated, partialNote, rejectIfListed } from '../../not-simulated.ts';
 import type { Process } from '../../types.ts';

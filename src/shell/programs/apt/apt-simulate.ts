@@ -1,5 +1,5 @@
 /** The steps that `apt -s` prints instead of taking them. */
-import { localText } from '../../../simulator/os/files/config-files.ts';
+import { localText } from '#simulator/os/files/config-files.ts';
 import type { Process } from '../../types.ts';
 import { candidateOf } from './apt-archive.ts';
 

@@ -1,5 +1,5 @@
 /** `apt update`: checks that the archives are reachable. The simulated package lists never change. */
-import { ARCHIVE_LIST_MS } from '../../../simulator/os/durations.ts';
+import { ARCHIVE_LIST_MS } from '#simulator/os/durations.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { archivesOf, isArchiveReachable, needsSubscription, serverName } from './apt-archive.ts';
 import type { AptStyle } from './apt-style.ts';

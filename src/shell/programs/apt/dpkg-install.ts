@@ -1,9 +1,9 @@
 /** Unpacks and sets up packages, with dpkg's output. */
-import { SET_UP_MS, TRIGGERS_MS, UNPACK_MS } from '../../../simulator/os/durations.ts';
-import { installPackage } from '../../../simulator/os/packages.ts';
-import { unitTable } from '../../../simulator/os/unit-table.ts';
-import { restartUnit, unitState } from '../../../simulator/os/units.ts';
-import { configureQnetdPackage } from '../../../simulator/quorum/qnetd-store.ts';
+import { SET_UP_MS, TRIGGERS_MS, UNPACK_MS } from '#simulator/os/durations.ts';
+import { installPackage } from '#simulator/os/packages.ts';
+import { unitTable } from '#simulator/os/unit-table.ts';
+import { restartUnit, unitState } from '#simulator/os/units.ts';
+import { configureQnetdPackage } from '#simulator/quorum/qnetd-store.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { linksCreatedText } from '../systemd/unit-files.ts';
 import { candidateOf } from './apt-archive.ts';

@@ -1,7 +1,7 @@
 /** Removes packages, with dpkg's output. */
-import { REMOVE_MS, TRIGGERS_MS } from '../../../simulator/os/durations.ts';
-import { removePackage } from '../../../simulator/os/packages.ts';
-import { QNETD_STORE } from '../../../simulator/quorum/qdevice-requirements.ts';
+import { REMOVE_MS, TRIGGERS_MS } from '#simulator/os/durations.ts';
+import { removePackage } from '#simulator/os/packages.ts';
+import { QNETD_STORE } from '#simulator/quorum/qdevice-requirements.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { deleteStore } from '../pvecm/qdevice-certificates.ts';
 import { databaseSize, displayName } from './dpkg-install.ts';

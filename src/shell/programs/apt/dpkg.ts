@@ -1,6 +1,6 @@
 /** `dpkg -l` and `-s`: query installed packages. */
 
-import type { OsHost } from '../../../simulator/os/types.ts';
+import type { OsHost } from '#simulator/os/types.ts';
 import { matchesGlob } from '../../language/patterns.ts';
 import { partialNote, rejectIfListed } from '../../not-simulated.ts';
 import { syncProgram } from '../../sync-program.ts';

@@ -1,5 +1,5 @@
 /** The part of the package archives the course installs from: Debian 13 and the Proxmox VE 9 repository. */
-import { CEPH_VERSIONS } from '../../../simulator/scenarios/lab-ceph.ts';
+import { CEPH_VERSIONS } from '#simulator/scenarios/lab-ceph.ts';
 
 export type PackageOrigin = 'debian' | 'debian-security' | 'pve' | 'ceph';
 

@@ -1,5 +1,5 @@
 /** Computes the changes that an `apt` command would make, without applying them. */
-import type { OsHost } from '../../../simulator/os/types.ts';
+import type { OsHost } from '#simulator/os/types.ts';
 import { packageCatalogue } from './package-catalogue.ts';
 
 export interface InstallPlan {

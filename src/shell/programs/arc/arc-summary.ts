@@ -1,7 +1,7 @@
 /** `arc_summary`: a report on the ZFS read cache (ARC). */
 
-import { kernelReleaseOf } from '../../../simulator/os/release.ts';
-import { parameterNames, parameterValue } from '../../../simulator/zfs/parameters.ts';
+import { kernelReleaseOf } from '#simulator/os/release.ts';
+import { parameterNames, parameterValue } from '#simulator/zfs/parameters.ts';
 import { hostnameOf } from '../../container.ts';
 import type { Process } from '../../types.ts';
 import { formatDate } from '../core/dates.ts';

@@ -1,6 +1,6 @@
 /** Provides the ZFS ARC tools under both names, because OpenZFS 2.4 renamed them (e.g. `arcstat` to `zarcstat`). */
-import type { World } from '../../../simulator/cluster.ts';
-import { isAtLeast } from '../../../simulator/zfs/features.ts';
+import type { World } from '#simulator/cluster.ts';
+import { isAtLeast } from '#simulator/zfs/features.ts';
 import type { Program } from '../../types.ts';
 
 function hasNewNames({ zfs }: World, host: string): boolean {

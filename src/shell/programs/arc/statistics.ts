@@ -1,6 +1,6 @@
 /** `/proc/spl/kstat/zfs/arcstats`: the statistics of the ZFS read cache, also used by `arc_summary` and `arcstat`. */
-import type { World } from '../../../simulator/cluster.ts';
-import type { ArcView } from '../../../simulator/zfs/arc.ts';
+import type { World } from '#simulator/cluster.ts';
+import type { ArcView } from '#simulator/zfs/arc.ts';
 import { arcOf } from '../processes/memory.ts';
 
 /** The names of the statistics, in the order of OpenZFS 2.3. Counters that are not simulated are 0. */

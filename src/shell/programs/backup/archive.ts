@@ -1,12 +1,12 @@
 /** Backup archive handling shared by `qmrestore` and `pct restore`. */
-import { type Backup, readBackup } from '../../../simulator/guests/backup.ts';
-import { clusterGuests, type GuestConfig } from '../../../simulator/guests/config.ts';
-import type { GuestKind } from '../../../simulator/guests/kinds.ts';
-import { newMacAddress } from '../../../simulator/guests/network-card.ts';
-import { isNetworkCard } from '../../../simulator/settings/guest-options.ts';
-import { storagesOf } from '../../../simulator/storage/config.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
-import { findVolume, volumesOf } from '../../../simulator/storage/volumes.ts';
+import { type Backup, readBackup } from '#simulator/guests/backup.ts';
+import { clusterGuests, type GuestConfig } from '#simulator/guests/config.ts';
+import type { GuestKind } from '#simulator/guests/kinds.ts';
+import { newMacAddress } from '#simulator/guests/network-card.ts';
+import { isNetworkCard } from '#simulator/settings/guest-options.ts';
+import { storagesOf } from '#simulator/storage/config.ts';
+import { storageRefusalText } from '#simulator/storage/texts.ts';
+import { findVolume, volumesOf } from '#simulator/storage/volumes.ts';
 import { readFile } from '../../files.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Process } from '../../types.ts';

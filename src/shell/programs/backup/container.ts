@@ -1,12 +1,12 @@
 /** `vzdump` of a container: archives its files with `tar`, from a snapshot if the storage supports one. */
 
-import { type SavedVolume, saveVolume } from '../../../simulator/guests/backup.ts';
-import { archiveBytes } from '../../../simulator/guests/container-disk.ts';
-import { guestDisks, rootFirst } from '../../../simulator/guests/disks.ts';
-import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
-import { deleteVolumeSnapshot, hasSnapshot, snapshotVolume } from '../../../simulator/storage/snapshots.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
-import type { StorageRefusal, VolumeId } from '../../../simulator/storage/types.ts';
+import { type SavedVolume, saveVolume } from '#simulator/guests/backup.ts';
+import { archiveBytes } from '#simulator/guests/container-disk.ts';
+import { guestDisks, rootFirst } from '#simulator/guests/disks.ts';
+import { runningGuest } from '#simulator/guests/lifecycle.ts';
+import { deleteVolumeSnapshot, hasSnapshot, snapshotVolume } from '#simulator/storage/snapshots.ts';
+import { storageRefusalText } from '#simulator/storage/texts.ts';
+import type { StorageRefusal, VolumeId } from '#simulator/storage/types.ts';
 import { fail, PveError } from '../../pve-cli/errors.ts';
 import type { Resume, Wait } from '../../types.ts';
 import { keepVolumesOpen } from '../guest/open-volumes.ts';

@@ -1,15 +1,15 @@
 /** The steps and log output of `vzdump` for one guest. */
 
-import { type Backup, backupBytes, writeBackup } from '../../../simulator/guests/backup.ts';
-import { clusterGuests, guestConfigFile } from '../../../simulator/guests/config.ts';
-import { type GuestKind, guestKindOf } from '../../../simulator/guests/kinds.ts';
-import { configLock } from '../../../simulator/guests/locks.ts';
-import { clockDuration } from '../../../simulator/migration/texts.ts';
-import { putFile } from '../../../simulator/os/files/put-file.ts';
-import { clockText, dateText, wallTime } from '../../../simulator/os/wall-clock.ts';
-import { freeVolume } from '../../../simulator/storage/allocate.ts';
-import { storeFile } from '../../../simulator/storage/directory/files.ts';
-import type { Storage } from '../../../simulator/storage/types.ts';
+import { type Backup, backupBytes, writeBackup } from '#simulator/guests/backup.ts';
+import { clusterGuests, guestConfigFile } from '#simulator/guests/config.ts';
+import { type GuestKind, guestKindOf } from '#simulator/guests/kinds.ts';
+import { configLock } from '#simulator/guests/locks.ts';
+import { clockDuration } from '#simulator/migration/texts.ts';
+import { putFile } from '#simulator/os/files/put-file.ts';
+import { clockText, dateText, wallTime } from '#simulator/os/wall-clock.ts';
+import { freeVolume } from '#simulator/storage/allocate.ts';
+import { storeFile } from '#simulator/storage/directory/files.ts';
+import type { Storage } from '#simulator/storage/types.ts';
 import { fail, PveError } from '../../pve-cli/errors.ts';
 import { awaitLock } from '../../pve-cli/file-lock.ts';
 import { strerror } from '../../strerror.ts';

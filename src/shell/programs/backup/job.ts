@@ -1,12 +1,12 @@
 /** The state of one guest's backup, and helpers shared by VMs and containers. */
 
-import type { SavedVolume } from '../../../simulator/guests/backup.ts';
-import type { GuestConfigFile } from '../../../simulator/guests/config-text.ts';
-import { attachedDisks, type GuestDisk, rootFirst } from '../../../simulator/guests/disks.ts';
-import type { GuestKind } from '../../../simulator/guests/kinds.ts';
-import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
-import { optionProperties } from '../../../simulator/settings/guest-options.ts';
-import { isOn } from '../../../simulator/settings/values.ts';
+import type { SavedVolume } from '#simulator/guests/backup.ts';
+import type { GuestConfigFile } from '#simulator/guests/config-text.ts';
+import { attachedDisks, type GuestDisk, rootFirst } from '#simulator/guests/disks.ts';
+import type { GuestKind } from '#simulator/guests/kinds.ts';
+import { isPveAtLeast } from '#simulator/os/version-order.ts';
+import { optionProperties } from '#simulator/settings/guest-options.ts';
+import { isOn } from '#simulator/settings/values.ts';
 import type { Process } from '../../types.ts';
 
 export type Mode = 'snapshot' | 'suspend' | 'stop';

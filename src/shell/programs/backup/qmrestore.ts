@@ -1,6 +1,6 @@
 /** `qmrestore`: restores a VM from a backup. */
 
-import { VM } from '../../../simulator/guests/kinds.ts';
+import { VM } from '#simulator/guests/kinds.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { singleCommandProgram } from '../../pve-cli/tool.ts';

@@ -1,10 +1,10 @@
 /** Backup retention (`prune-backups`): parses the policy and selects the backups to keep. */
 
-import { valueError } from '../../../simulator/settings/check.ts';
-import { readProperties } from '../../../simulator/settings/property-string.ts';
-import { PRUNE_BACKUPS } from '../../../simulator/settings/retention.ts';
-import type { Storage, VolumeId } from '../../../simulator/storage/types.ts';
-import { volumesOf } from '../../../simulator/storage/volumes.ts';
+import { valueError } from '#simulator/settings/check.ts';
+import { readProperties } from '#simulator/settings/property-string.ts';
+import { PRUNE_BACKUPS } from '#simulator/settings/retention.ts';
+import type { Storage, VolumeId } from '#simulator/storage/types.ts';
+import { volumesOf } from '#simulator/storage/volumes.ts';
 import type { Process } from '../../types.ts';
 
 /**

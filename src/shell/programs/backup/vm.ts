@@ -1,20 +1,20 @@
 /** `vzdump` of a VM: QEMU itself copies its disks as they were when the backup began. */
 
-import { dataBytes, type SavedVolume, saveVolume } from '../../../simulator/guests/backup.ts';
-import { hasAgent } from '../../../simulator/guests/config-text.ts';
-import { guestDisks } from '../../../simulator/guests/disks.ts';
-import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
-import { backupProcessLock } from '../../../simulator/guests/locks.ts';
-import { setPaused } from '../../../simulator/guests/pausing.ts';
-import { skippedFreezeLines } from '../../../simulator/guests/skipped-freeze.ts';
-import { randomGuid } from '../../../simulator/hardware/disks.ts';
-import { bytesText, durationText } from '../../../simulator/os/format.ts';
-import { addLocks, releaseLocks } from '../../../simulator/os/locks.ts';
-import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
-import { isVolumeStalled } from '../../../simulator/storage/guest-writes.ts';
-import { openDisk } from '../../../simulator/storage/open-disk.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
-import { isEventOfType } from '../../../simulator/story/event-steps.ts';
+import { dataBytes, type SavedVolume, saveVolume } from '#simulator/guests/backup.ts';
+import { hasAgent } from '#simulator/guests/config-text.ts';
+import { guestDisks } from '#simulator/guests/disks.ts';
+import { runningGuest } from '#simulator/guests/lifecycle.ts';
+import { backupProcessLock } from '#simulator/guests/locks.ts';
+import { setPaused } from '#simulator/guests/pausing.ts';
+import { skippedFreezeLines } from '#simulator/guests/skipped-freeze.ts';
+import { randomGuid } from '#simulator/hardware/disks.ts';
+import { bytesText, durationText } from '#simulator/os/format.ts';
+import { addLocks, releaseLocks } from '#simulator/os/locks.ts';
+import { isPveAtLeast } from '#simulator/os/version-order.ts';
+import { isVolumeStalled } from '#simulator/storage/guest-writes.ts';
+import { openDisk } from '#simulator/storage/open-disk.ts';
+import { storageRefusalText } from '#simulator/storage/texts.ts';
+import { isEventOfType } from '#simulator/story/event-steps.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Resume, Wait } from '../../types.ts';
 import { withOpenVolumes } from '../guest/open-volumes.ts';

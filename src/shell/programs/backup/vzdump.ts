@@ -1,12 +1,12 @@
 /** `vzdump`: backups of guests. */
 
-import { clusterGuests } from '../../../simulator/guests/config.ts';
-import { BACKUP_LOCK } from '../../../simulator/guests/locks.ts';
-import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
-import { parseLimit } from '../../../simulator/storage/bandwidth.ts';
-import { basePath } from '../../../simulator/storage/directory/volumes.ts';
-import type { Storage } from '../../../simulator/storage/types.ts';
-import { isTaskRunning } from '../../../simulator/tasks/tasks.ts';
+import { clusterGuests } from '#simulator/guests/config.ts';
+import { BACKUP_LOCK } from '#simulator/guests/locks.ts';
+import { isPveAtLeast } from '#simulator/os/version-order.ts';
+import { parseLimit } from '#simulator/storage/bandwidth.ts';
+import { basePath } from '#simulator/storage/directory/volumes.ts';
+import type { Storage } from '#simulator/storage/types.ts';
+import { isTaskRunning } from '#simulator/tasks/tasks.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { expandNames } from '../../not-simulated.ts';
 import { type CommandDeclaration, enumValidator, type Parameters } from '../../pve-cli/declaration.ts';

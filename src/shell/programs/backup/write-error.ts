@@ -1,7 +1,7 @@
 /** Detects that a backup's archive does not fit, and reports it as QEMU, `tar` and the compressors do. */
-import { recordContent } from '../../../simulator/os/files/content.ts';
-import { isOn } from '../../../simulator/settings/values.ts';
-import { fileSystemAt, spaceAt, storeFile } from '../../../simulator/storage/directory/files.ts';
+import { recordContent } from '#simulator/os/files/content.ts';
+import { isOn } from '#simulator/settings/values.ts';
+import { fileSystemAt, spaceAt, storeFile } from '#simulator/storage/directory/files.ts';
 import { strerror } from '../../strerror.ts';
 import type { BackupJob } from './job.ts';
 

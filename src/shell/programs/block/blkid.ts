@@ -1,6 +1,6 @@
 /** `blkid`: prints the type, label and UUID of block devices (util-linux 2.41). */
 
-import { hasReadableTable } from '../../../simulator/os/disks/partition-tables.ts';
+import { hasReadableTable } from '#simulator/os/disks/partition-tables.ts';
 import { type BlockNode, blockNodes, flattenBlockNodes } from '../../block-devices/nodes.ts';
 import { probedNode } from '../../block-devices/operand.ts';
 import { syncProgram } from '../../sync-program.ts';

@@ -1,6 +1,6 @@
 /** `blockdev`: queries block devices and rereads partition tables (util-linux 2.41). */
 
-import { SECTOR } from '../../../simulator/os/disks/block-devices.ts';
+import { SECTOR } from '#simulator/os/disks/block-devices.ts';
 import { rereadUnlessBusy } from '../../block-devices/busy.ts';
 import { type BlockNode, blockNodes, flattenBlockNodes } from '../../block-devices/nodes.ts';
 import { nodeNamed } from '../../block-devices/operand.ts';

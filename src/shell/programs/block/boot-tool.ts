@@ -1,11 +1,11 @@
 /** `proxmox-boot-tool`: makes the disks of a boot mirror bootable. */
 
-import { randomGuid, rereadTable, writeTable } from '../../../simulator/hardware/disks.ts';
-import { ESP_LIST, writeEsp } from '../../../simulator/os/disks/esp.ts';
-import { discardFileSystemsIn } from '../../../simulator/os/disks/partition-tables.ts';
-import { putFile } from '../../../simulator/os/files/put-file.ts';
-import { kernelReleaseOf } from '../../../simulator/os/release.ts';
-import { fatIdOf } from '../../../simulator/os/stable-ids.ts';
+import { randomGuid, rereadTable, writeTable } from '#simulator/hardware/disks.ts';
+import { ESP_LIST, writeEsp } from '#simulator/os/disks/esp.ts';
+import { discardFileSystemsIn } from '#simulator/os/disks/partition-tables.ts';
+import { putFile } from '#simulator/os/files/put-file.ts';
+import { kernelReleaseOf } from '#simulator/os/release.ts';
+import { fatIdOf } from '#simulator/os/stable-ids.ts';
 import { isBusy } from '../../block-devices/busy.ts';
 import { nodeNamed } from '../../block-devices/operand.ts';
 import { statFile } from '../../files.ts';

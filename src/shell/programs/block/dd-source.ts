@@ -1,6 +1,6 @@
 /** Opens the input of `dd`. */
-import { byteLength, randomContent, sliceContent, zeroContent } from '../../../simulator/os/files/content.ts';
-import type { FileResult } from '../../../simulator/os/types.ts';
+import { byteLength, randomContent, sliceContent, zeroContent } from '#simulator/os/files/content.ts';
+import type { FileResult } from '#simulator/os/types.ts';
 import { type ByteSource, deviceSource, sizedSource } from '../../block-devices/read.ts';
 import { readFile } from '../../files.ts';
 import type { Process } from '../../types.ts';

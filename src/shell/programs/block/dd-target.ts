@@ -1,9 +1,9 @@
 /** Opens the output of `dd`. */
-import { blockDevice, emitOverwritten } from '../../../simulator/os/disks/block-devices.ts';
-import { byteLength, sliceContent } from '../../../simulator/os/files/content.ts';
-import { join, parentOf } from '../../../simulator/os/files/paths.ts';
-import type { FileResult } from '../../../simulator/os/types.ts';
-import type { PartialWrite } from '../../../simulator/zfs/dataset/partial-write.ts';
+import { blockDevice, emitOverwritten } from '#simulator/os/disks/block-devices.ts';
+import { byteLength, sliceContent } from '#simulator/os/files/content.ts';
+import { join, parentOf } from '#simulator/os/files/paths.ts';
+import type { FileResult } from '#simulator/os/types.ts';
+import type { PartialWrite } from '#simulator/zfs/dataset/partial-write.ts';
 import { type ByteTarget, deviceTarget } from '../../block-devices/write.ts';
 import { realPath, resizeFile, statFile, writeFile, writeFileAt } from '../../files.ts';
 import type { Process } from '../../types.ts';

@@ -1,10 +1,10 @@
 /** `dd`: copies blocks between files and devices. */
 
-import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
-import { ddSummary } from '../../../simulator/os/disks/dd-text.ts';
-import { byteLength, sliceContent } from '../../../simulator/os/files/content.ts';
-import { normalise } from '../../../simulator/os/files/paths.ts';
-import { volumeAt } from '../../../simulator/zfs/dataset/volume-device.ts';
+import { blockDevice } from '#simulator/os/disks/block-devices.ts';
+import { ddSummary } from '#simulator/os/disks/dd-text.ts';
+import { byteLength, sliceContent } from '#simulator/os/files/content.ts';
+import { normalise } from '#simulator/os/files/paths.ts';
+import { volumeAt } from '#simulator/zfs/dataset/volume-device.ts';
 import { type ByteSource, rejectVdevCopy } from '../../block-devices/read.ts';
 import type { ByteTarget } from '../../block-devices/write.ts';
 import { isEndless } from '../../devices.ts';

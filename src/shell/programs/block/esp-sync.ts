@@ -2,10 +2,10 @@
  * Simulates the hook that copies kernels to the EFI system partitions (ESPs), and reads the list of registered ESPs.
  */
 
-import { disksOf } from '../../../simulator/hardware/disks.ts';
-import type { InstalledPart } from '../../../simulator/hardware/types.ts';
-import { ESP_LIST, findEsps } from '../../../simulator/os/disks/esp.ts';
-import { kernelReleaseOf } from '../../../simulator/os/release.ts';
+import { disksOf } from '#simulator/hardware/disks.ts';
+import type { InstalledPart } from '#simulator/hardware/types.ts';
+import { ESP_LIST, findEsps } from '#simulator/os/disks/esp.ts';
+import { kernelReleaseOf } from '#simulator/os/release.ts';
 import { blockNodes, flattenBlockNodes } from '../../block-devices/nodes.ts';
 import { readFile } from '../../files.ts';
 import type { Process } from '../../types.ts';

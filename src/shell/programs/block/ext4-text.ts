@@ -1,7 +1,7 @@
 /** Output of the ext4 tools (e2fsprogs 1.47.2). */
-import { ext4Space } from '../../../simulator/os/disks/disk-file-systems.ts';
-import { ext4Geometry, superblockBackups } from '../../../simulator/os/disks/ext4.ts';
-import type { FileNode } from '../../../simulator/os/types.ts';
+import { ext4Space } from '#simulator/os/disks/disk-file-systems.ts';
+import { ext4Geometry, superblockBackups } from '#simulator/os/disks/ext4.ts';
+import type { FileNode } from '#simulator/os/types.ts';
 
 /** The version and release date that each e2fsprogs tool prints. */
 export const E2FSPROGS = '1.47.2 (1-Jan-2025)';

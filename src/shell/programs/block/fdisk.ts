@@ -1,9 +1,9 @@
 /** `fdisk -l`: disks with their partitions (util-linux 2.41). */
 
-import { partitionName } from '../../../simulator/hardware/disks.ts';
-import type { Disk, PartitionTable } from '../../../simulator/hardware/types.ts';
-import { SECTOR } from '../../../simulator/os/disks/block-devices.ts';
-import { hasReadableTable } from '../../../simulator/os/disks/partition-tables.ts';
+import { partitionName } from '#simulator/hardware/disks.ts';
+import type { Disk, PartitionTable } from '#simulator/hardware/types.ts';
+import { SECTOR } from '#simulator/os/disks/block-devices.ts';
+import { hasReadableTable } from '#simulator/os/disks/partition-tables.ts';
 import { type BlockNode, blockNodes, flattenBlockNodes } from '../../block-devices/nodes.ts';
 import { probedNode } from '../../block-devices/operand.ts';
 import { syncProgram } from '../../sync-program.ts';

@@ -1,6 +1,6 @@
 /** Column definitions of `lsblk` (util-linux 2.41). */
-import type { Disk, PartitionTable } from '../../../simulator/hardware/types.ts';
-import { hasReadableTable } from '../../../simulator/os/disks/partition-tables.ts';
+import type { Disk, PartitionTable } from '#simulator/hardware/types.ts';
+import { hasReadableTable } from '#simulator/os/disks/partition-tables.ts';
 import type { BlockNode } from '../../block-devices/nodes.ts';
 import { unitSize } from './human-size.ts';
 import { partitionType } from './partition-type-table.ts';

@@ -1,8 +1,8 @@
 /** `mkfs.ext4`: makes a file system (e2fsprogs 1.47.2). */
 
-import { makeFileSystem } from '../../../simulator/os/disks/disk-file-systems.ts';
-import { ext4Geometry } from '../../../simulator/os/disks/ext4.ts';
-import { hasReadableTable } from '../../../simulator/os/disks/partition-tables.ts';
+import { makeFileSystem } from '#simulator/os/disks/disk-file-systems.ts';
+import { ext4Geometry } from '#simulator/os/disks/ext4.ts';
+import { hasReadableTable } from '#simulator/os/disks/partition-tables.ts';
 import { isBusy, rereadUnlessBusy } from '../../block-devices/busy.ts';
 import type { BlockNode } from '../../block-devices/nodes.ts';
 import { nodeNamed, rejectIfPresent } from '../../block-devices/operand.ts';

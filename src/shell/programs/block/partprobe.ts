@@ -1,6 +1,6 @@
 /** `partprobe`: tells the kernel of changed partition tables (parted 3.6). */
-import { disksOf, readablePartitions } from '../../../simulator/hardware/disks.ts';
-import type { Disk } from '../../../simulator/hardware/types.ts';
+import { disksOf, readablePartitions } from '#simulator/hardware/disks.ts';
+import type { Disk } from '#simulator/hardware/types.ts';
 import { probePartitions } from '../../block-devices/busy.ts';
 import { diskNamed } from '../../block-devices/operand.ts';
 import { syncProgram } from '../../sync-program.ts';

@@ -1,5 +1,5 @@
 /** The action of each sgdisk option on the in-memory partition table (`GPTDataCL::DoOptions()`). */
-import { randomGuid } from '../../../simulator/hardware/disks.ts';
+import { randomGuid } from '#simulator/hardware/disks.ts';
 import {
   alignSector,
   findPartition,
@@ -10,7 +10,7 @@ import {
   withoutPartition,
   withPartition,
   withSortedPartitions,
-} from '../../../simulator/os/disks/partition-edit.ts';
+} from '#simulator/os/disks/partition-edit.ts';
 import { diskNamed } from '../../block-devices/operand.ts';
 import type { Process } from '../../types.ts';
 import { partitionType } from './partition-type-table.ts';

@@ -1,8 +1,8 @@
 /** Loads and saves a disk's partition table for sgdisk (`LoadPartitions()`, `SaveGPTData()`). */
-import { randomGuid, writeTable } from '../../../simulator/hardware/disks.ts';
-import type { Disk, PartitionTable } from '../../../simulator/hardware/types.ts';
-import { oversizedPartitions, type PartitionDraft } from '../../../simulator/os/disks/partition-edit.ts';
-import { usableSectors, WHOLE_TABLE } from '../../../simulator/os/disks/partition-tables.ts';
+import { randomGuid, writeTable } from '#simulator/hardware/disks.ts';
+import type { Disk, PartitionTable } from '#simulator/hardware/types.ts';
+import { oversizedPartitions, type PartitionDraft } from '#simulator/os/disks/partition-edit.ts';
+import { usableSectors, WHOLE_TABLE } from '#simulator/os/disks/partition-tables.ts';
 import { rereadUnlessBusy } from '../../block-devices/busy.ts';
 import type { Process } from '../../types.ts';
 

@@ -1,11 +1,7 @@
 /** Formats partition tables as sgdisk does (gdisk 1.0.10). */
-import type { Partition } from '../../../simulator/hardware/types.ts';
-import {
-  freeSectorRanges,
-  lastSectorOf,
-  type PartitionDraft,
-} from '../../../simulator/os/disks/partition-edit.ts';
-import { sectorsOf, TABLE_ENTRIES, usableSectors } from '../../../simulator/os/disks/partition-tables.ts';
+import type { Partition } from '#simulator/hardware/types.ts';
+import { freeSectorRanges, lastSectorOf, type PartitionDraft } from '#simulator/os/disks/partition-edit.ts';
+import { sectorsOf, TABLE_ENTRIES, usableSectors } from '#simulator/os/disks/partition-tables.ts';
 import { partitionType } from './partition-type-table.ts';
 
 const SECTOR = 512;

@@ -1,10 +1,10 @@
 /** Locates the signatures (magic bytes) by which libblkid identifies a device's content. Used by `wipefs`. */
-import type { World } from '../../../simulator/cluster.ts';
-import { SECTOR } from '../../../simulator/os/disks/block-devices.ts';
-import { tableByteRanges } from '../../../simulator/os/disks/partition-tables.ts';
-import { labelOn, labelRangesLeft } from '../../../simulator/zfs/pool/label-copies.ts';
-import type { Label } from '../../../simulator/zfs/types.ts';
-import { leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev/tree.ts';
+import type { World } from '#simulator/cluster.ts';
+import { SECTOR } from '#simulator/os/disks/block-devices.ts';
+import { tableByteRanges } from '#simulator/os/disks/partition-tables.ts';
+import { labelOn, labelRangesLeft } from '#simulator/zfs/pool/label-copies.ts';
+import type { Label } from '#simulator/zfs/types.ts';
+import { leavesOf, liveTopLevels } from '#simulator/zfs/vdev/tree.ts';
 import type { BlockNode } from '../../block-devices/nodes.ts';
 
 export interface DeviceSignature {

@@ -3,7 +3,7 @@
  * test begins.
  */
 
-import { bytesPerSecond } from '../../../simulator/os/disks/block-devices.ts';
+import { bytesPerSecond } from '#simulator/os/disks/block-devices.ts';
 import type { Process } from '../../types.ts';
 import type { SmartDisk } from './smart-text.ts';
 

@@ -1,5 +1,5 @@
 /** A disk's SMART attributes and their output in smartctl 7.4. */
-import type { Disk } from '../../../simulator/hardware/types.ts';
+import type { Disk } from '#simulator/hardware/types.ts';
 
 /** A SMART attribute derived from the disk's error rate. */
 interface Attribute {

@@ -1,8 +1,8 @@
 /** `smartctl`: shows a disk's SMART data (smartmontools 7.4). */
 
-import { disksOf } from '../../../simulator/hardware/disks.ts';
-import { normalise } from '../../../simulator/os/files/paths.ts';
-import { kernelReleaseOf } from '../../../simulator/os/release.ts';
+import { disksOf } from '#simulator/hardware/disks.ts';
+import { normalise } from '#simulator/os/files/paths.ts';
+import { kernelReleaseOf } from '#simulator/os/release.ts';
 import { blockNode } from '../../block-devices/nodes.ts';
 import { nodeNamed } from '../../block-devices/operand.ts';
 import { statFile } from '../../files.ts';

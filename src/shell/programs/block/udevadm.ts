@@ -3,8 +3,8 @@
  * queued.
  */
 
-import { hasReadableTable } from '../../../simulator/os/disks/partition-tables.ts';
-import { normalise } from '../../../simulator/os/files/paths.ts';
+import { hasReadableTable } from '#simulator/os/disks/partition-tables.ts';
+import { normalise } from '#simulator/os/files/paths.ts';
 import type { BlockNode } from '../../block-devices/nodes.ts';
 import { nodeNamed, rejectIfPresent } from '../../block-devices/operand.ts';
 import { rejectIfListed } from '../../not-simulated.ts';

@@ -1,6 +1,6 @@
 /** `wipefs`: shows and erases the signatures of file systems, pools and partition tables (util-linux 2.41). */
 
-import { emitOverwritten } from '../../../simulator/os/disks/block-devices.ts';
+import { emitOverwritten } from '#simulator/os/disks/block-devices.ts';
 import { isBusy, rereadUnlessBusy } from '../../block-devices/busy.ts';
 import type { BlockNode } from '../../block-devices/nodes.ts';
 import { probedNode } from '../../block-devices/operand.ts';

@@ -1,7 +1,7 @@
 /** `ceph-volume lvm list`: shows the logical volume and disk of each OSD on this host (Ceph 19). */
-import type { World } from '../../../simulator/cluster.ts';
-import { findDisk } from '../../../simulator/hardware/disks.ts';
-import { groupOn } from '../../../simulator/os/disks/logical-volumes.ts';
+import type { World } from '#simulator/cluster.ts';
+import { findDisk } from '#simulator/hardware/disks.ts';
+import { groupOn } from '#simulator/os/disks/logical-volumes.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 

@@ -1,8 +1,8 @@
 /** `ceph`: shows the state of a Ceph cluster and changes its OSDs and pools. */
-import { cephClusterOf } from '../../../simulator/ceph/config.ts';
-import { setNoout } from '../../../simulator/ceph/settings.ts';
-import type { CephCluster, Pool } from '../../../simulator/ceph/types.ts';
-import type { World } from '../../../simulator/cluster.ts';
+import { cephClusterOf } from '#simulator/ceph/config.ts';
+import { setNoout } from '#simulator/ceph/settings.ts';
+import type { CephCluster, Pool } from '#simulator/ceph/types.ts';
+import type { World } from '#simulator/cluster.ts';
 import { Interrupted } from '../../interrupted.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
 import { connect } from './connect.ts';

@@ -1,7 +1,7 @@
 /** Connects a Ceph client to the monitors, which serve the cluster maps only while they have quorum. */
-import { cephClusterOf } from '../../../simulator/ceph/config.ts';
-import { monitorsAnswer } from '../../../simulator/ceph/reach.ts';
-import type { CephCluster } from '../../../simulator/ceph/types.ts';
+import { cephClusterOf } from '#simulator/ceph/config.ts';
+import { monitorsAnswer } from '#simulator/ceph/reach.ts';
+import type { CephCluster } from '#simulator/ceph/types.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
 
 declare module '../../program-state.ts' {

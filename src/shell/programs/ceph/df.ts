@@ -1,6 +1,6 @@
 /** `ceph df`: raw and per-pool space usage (PGMap.cc). */
-import { availableBytes, usedBytes, usedBytesByOsd } from '../../../simulator/ceph/space.ts';
-import type { CephCluster, Osd, Pool } from '../../../simulator/ceph/types.ts';
+import { availableBytes, usedBytes, usedBytesByOsd } from '#simulator/ceph/space.ts';
+import type { CephCluster, Osd, Pool } from '#simulator/ceph/types.ts';
 import { formatCephBytes, formatCephCount } from './numbers.ts';
 
 const DISK_TITLES = ['CLASS', 'SIZE', 'AVAIL', 'USED', 'RAW USED', '%RAW USED'];

@@ -1,7 +1,7 @@
 /** `ceph osd df`: the usage of each OSD and its deviation from the average (OSDMap.cc, `OSDUtilizationDumper`). */
-import { groupStates } from '../../../simulator/ceph/groups.ts';
-import { usedBytesByOsd } from '../../../simulator/ceph/space.ts';
-import type { CephCluster, Osd } from '../../../simulator/ceph/types.ts';
+import { groupStates } from '#simulator/ceph/groups.ts';
+import { usedBytesByOsd } from '#simulator/ceph/space.ts';
+import type { CephCluster, Osd } from '#simulator/ceph/types.ts';
 import { formatCephBytes } from './numbers.ts';
 import { bucketsOf, crushTable, NAME_TITLE, reweightText, weightText } from './osd-tables.ts';
 

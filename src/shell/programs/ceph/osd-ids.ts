@@ -1,5 +1,5 @@
 /** Parses the OSD arguments of a `ceph` command: `0`, `osd.0` or `all`. */
-import type { CephCluster } from '../../../simulator/ceph/types.ts';
+import type { CephCluster } from '#simulator/ceph/types.ts';
 
 const ALL = ['all', 'any', '*'];
 

@@ -1,6 +1,6 @@
 /** `ceph osd out` and `ceph osd in`. */
-import { markInManually, markOutManually } from '../../../simulator/ceph/osd-changes.ts';
-import type { CephCluster } from '../../../simulator/ceph/types.ts';
+import { markInManually, markOutManually } from '#simulator/ceph/osd-changes.ts';
+import type { CephCluster } from '#simulator/ceph/types.ts';
 import type { Process } from '../../types.ts';
 import { parseOsdIds } from './osd-ids.ts';
 

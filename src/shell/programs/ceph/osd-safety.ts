@@ -1,7 +1,7 @@
 /** `ceph osd ok-to-stop` and `ceph osd safe-to-destroy`. */
-import { groupStates } from '../../../simulator/ceph/groups.ts';
-import { type DestroyVerdict, destroyVerdict, stopReport } from '../../../simulator/ceph/safety.ts';
-import type { CephCluster } from '../../../simulator/ceph/types.ts';
+import { groupStates } from '#simulator/ceph/groups.ts';
+import { type DestroyVerdict, destroyVerdict, stopReport } from '#simulator/ceph/safety.ts';
+import type { CephCluster } from '#simulator/ceph/types.ts';
 import type { Process } from '../../types.ts';
 import { parseOsdIds } from './osd-ids.ts';
 

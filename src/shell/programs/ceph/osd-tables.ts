@@ -1,6 +1,6 @@
 /** `ceph osd tree` and `ceph osd pool ls`. */
-import { placementGroups } from '../../../simulator/ceph/placement.ts';
-import type { CephCluster, Osd, Pool } from '../../../simulator/ceph/types.ts';
+import { placementGroups } from '#simulator/ceph/placement.ts';
+import type { CephCluster, Osd, Pool } from '#simulator/ceph/types.ts';
 
 export const NAME_TITLE = 'TYPE NAME';
 const TITLES = ['ID', 'CLASS', 'WEIGHT', NAME_TITLE, 'STATUS', 'REWEIGHT', 'PRI-AFF'];

@@ -1,13 +1,13 @@
 /** Validates and applies a pool setting as the Ceph monitors do. */
-import { defaultMinSize } from '../../../simulator/ceph/config.ts';
-import { changePool } from '../../../simulator/ceph/settings.ts';
+import { defaultMinSize } from '#simulator/ceph/config.ts';
+import { changePool } from '#simulator/ceph/settings.ts';
 import type {
   AutoscaleMode,
   CephCluster,
   Pool,
   PoolApplication,
   PoolSettings,
-} from '../../../simulator/ceph/types.ts';
+} from '#simulator/ceph/types.ts';
 import type { Process } from '../../types.ts';
 
 /** An errno name and its message. */

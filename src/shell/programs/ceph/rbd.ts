@@ -1,8 +1,8 @@
 /** `rbd ls`: the images in a pool. */
-import { cephClusterOf } from '../../../simulator/ceph/config.ts';
-import { imagesOf } from '../../../simulator/ceph/images.ts';
-import type { RbdImage } from '../../../simulator/ceph/types.ts';
-import { byteLength } from '../../../simulator/os/files/content.ts';
+import { cephClusterOf } from '#simulator/ceph/config.ts';
+import { imagesOf } from '#simulator/ceph/images.ts';
+import type { RbdImage } from '#simulator/ceph/types.ts';
+import { byteLength } from '#simulator/os/files/content.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
 import { type OptionSpec, parseOptions } from '../options.ts';
 import { connect } from './connect.ts';

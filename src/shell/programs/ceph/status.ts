@@ -1,13 +1,13 @@
 /** `ceph -s` and `ceph health`. */
-import { ageOf } from '../../../simulator/ceph/age.ts';
-import { RECOVERY_OBJECTS_PER_SECOND } from '../../../simulator/ceph/copies.ts';
-import { offlineFileSystems } from '../../../simulator/ceph/file-system.ts';
-import { copiesText } from '../../../simulator/ceph/group-health.ts';
-import { groupStates, ioState } from '../../../simulator/ceph/groups.ts';
-import { healthChecks, healthStatus } from '../../../simulator/ceph/health.ts';
-import { reachableHosts } from '../../../simulator/ceph/reach.ts';
-import { totalBytes, usedBytes } from '../../../simulator/ceph/space.ts';
-import type { CephCluster, CephWorld } from '../../../simulator/ceph/types.ts';
+import { ageOf } from '#simulator/ceph/age.ts';
+import { RECOVERY_OBJECTS_PER_SECOND } from '#simulator/ceph/copies.ts';
+import { offlineFileSystems } from '#simulator/ceph/file-system.ts';
+import { copiesText } from '#simulator/ceph/group-health.ts';
+import { groupStates, ioState } from '#simulator/ceph/groups.ts';
+import { healthChecks, healthStatus } from '#simulator/ceph/health.ts';
+import { reachableHosts } from '#simulator/ceph/reach.ts';
+import { totalBytes, usedBytes } from '#simulator/ceph/space.ts';
+import type { CephCluster, CephWorld } from '#simulator/ceph/types.ts';
 import { formatCephBytes, formatCephCount } from './numbers.ts';
 
 const OBJECT_BYTES = 4 * 2 ** 20;

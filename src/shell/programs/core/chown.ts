@@ -1,6 +1,6 @@
 /** `chown`, for the files of corosync-qnetd. No other simulated service depends on who owns a file. */
 
-import { placeFile } from '../../../simulator/os/files/local-space.ts';
+import { placeFile } from '#simulator/os/files/local-space.ts';
 import { statFile } from '../../files.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { strerror } from '../../strerror.ts';

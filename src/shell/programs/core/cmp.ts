@@ -1,7 +1,7 @@
 /** `cmp`: compares two files byte by byte and reports the first difference. */
-import { byteLength, sliceContent } from '../../../simulator/os/files/content.ts';
-import { bytesOf } from '../../../simulator/os/files/content-bytes.ts';
-import { countLines } from '../../../simulator/os/files/content-text.ts';
+import { byteLength, sliceContent } from '#simulator/os/files/content.ts';
+import { bytesOf } from '#simulator/os/files/content-bytes.ts';
+import { countLines } from '#simulator/os/files/content-text.ts';
 import { GnuError, gnuProgram, missingOperand, warn } from './gnu.ts';
 import { readInput } from './input.ts';
 import { parseSize } from './sizes.ts';

@@ -1,6 +1,6 @@
 /** `cp`, `mv` and `ln`: copy, move and link files. */
 
-import { moveLabels } from '../../../simulator/zfs/pool/label-copies.ts';
+import { moveLabels } from '#simulator/zfs/pool/label-copies.ts';
 import { rejectVdevCopy } from '../../block-devices/read.ts';
 import {
   changeMode,

@@ -1,7 +1,7 @@
 /** `cut` selects parts of each line, and `tr` translates or deletes characters. */
 
-import { byteLength, joinContent, piecesOf, sliceContent } from '../../../simulator/os/files/content.ts';
-import { expandContent } from '../../../simulator/os/files/content-text.ts';
+import { byteLength, joinContent, piecesOf, sliceContent } from '#simulator/os/files/content.ts';
+import { expandContent } from '#simulator/os/files/content-text.ts';
 import { COST, chargeWork } from '../../limits.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
 import type { Options } from '../options.ts';

@@ -1,6 +1,6 @@
 /** `date`: prints the simulated time, or a given one, in a chosen format. */
 
-import { isTimezone } from '../../../simulator/os/wall-clock.ts';
+import { isTimezone } from '#simulator/os/wall-clock.ts';
 import { statFile } from '../../files.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { strerror } from '../../strerror.ts';

@@ -1,12 +1,6 @@
 /** Formats and parses dates as `date` does, in a host's time zone. */
 
-import {
-  offsetText,
-  timezoneOf,
-  toWallTime,
-  twoDigits,
-  type WallTime,
-} from '../../../simulator/os/wall-clock.ts';
+import { offsetText, timezoneOf, toWallTime, twoDigits, type WallTime } from '#simulator/os/wall-clock.ts';
 import type { Process } from '../../types.ts';
 
 const MONTHS = [

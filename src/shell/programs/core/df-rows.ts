@@ -1,17 +1,17 @@
 /** The file systems that `df` lists, with their space usage. */
 
-import { guestConfig } from '../../../simulator/guests/config.ts';
-import { systemVolume } from '../../../simulator/guests/disks.ts';
-import { bootDisk } from '../../../simulator/guests/vm-boot.ts';
-import { vmTree } from '../../../simulator/guests/vm-files.ts';
-import { diskMounts, ext4Space, mountSpace } from '../../../simulator/os/disks/disk-file-systems.ts';
-import { rootSpace } from '../../../simulator/os/files/local-space.ts';
-import type { BindMount, DiskMount } from '../../../simulator/os/types.ts';
-import { isMounted } from '../../../simulator/pmxcfs/cluster-status.ts';
-import { usedBytes } from '../../../simulator/pmxcfs/database.ts';
-import { isBelowMountPoint } from '../../../simulator/pmxcfs/paths.ts';
-import { mountedDatasetSpace } from '../../../simulator/storage/directory/files.ts';
-import { isSystemRoot, type Mount, mountAt, mountsOf } from '../../../simulator/zfs/dataset/mounts.ts';
+import { guestConfig } from '#simulator/guests/config.ts';
+import { systemVolume } from '#simulator/guests/disks.ts';
+import { bootDisk } from '#simulator/guests/vm-boot.ts';
+import { vmTree } from '#simulator/guests/vm-files.ts';
+import { diskMounts, ext4Space, mountSpace } from '#simulator/os/disks/disk-file-systems.ts';
+import { rootSpace } from '#simulator/os/files/local-space.ts';
+import type { BindMount, DiskMount } from '#simulator/os/types.ts';
+import { isMounted } from '#simulator/pmxcfs/cluster-status.ts';
+import { usedBytes } from '#simulator/pmxcfs/database.ts';
+import { isBelowMountPoint } from '#simulator/pmxcfs/paths.ts';
+import { mountedDatasetSpace } from '#simulator/storage/directory/files.ts';
+import { isSystemRoot, type Mount, mountAt, mountsOf } from '#simulator/zfs/dataset/mounts.ts';
 import { realPath } from '../../files.ts';
 import { mountedImage } from '../../loop-devices.ts';
 import type { ContainerView, Process } from '../../types.ts';

@@ -1,5 +1,5 @@
 /** `diff`, with normal and unified output. */
-import { isBulk } from '../../../simulator/os/files/content.ts';
+import { isBulk } from '#simulator/os/files/content.ts';
 import { statFile } from '../../files.ts';
 import type { Process } from '../../types.ts';
 import type { Options } from '../options.ts';

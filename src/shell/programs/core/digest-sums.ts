@@ -1,5 +1,5 @@
 /** `sha256sum`, `sha1sum` and `md5sum`: compute checksums of files or verify a checksum list (coreutils 9.1). */
-import { contentMd5, contentSha1, contentSha256 } from '../../../simulator/os/checksums.ts';
+import { contentMd5, contentSha1, contentSha256 } from '#simulator/os/checksums.ts';
 import type { Process, Program, Resume, Wait } from '../../types.ts';
 import type { Options } from '../options.ts';
 import { GnuError, gnuProgram, warn } from './gnu.ts';

@@ -1,5 +1,5 @@
 /** Parses a `find` expression into the tests and actions that run on each file. */
-import type { FileStat } from '../../../simulator/os/types.ts';
+import type { FileStat } from '#simulator/os/types.ts';
 import { listDirectory, removeFile, splitPath, statFile } from '../../files.ts';
 import { withSharedInterrupt } from '../../interrupted.ts';
 import { matches } from '../../language/patterns.ts';

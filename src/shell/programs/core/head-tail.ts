@@ -1,7 +1,7 @@
 /** `head` and `tail`: print the first or last part of files. */
-import { byteLength, sliceContent } from '../../../simulator/os/files/content.ts';
-import { bytesOf } from '../../../simulator/os/files/content-bytes.ts';
-import { countLines, splitLines } from '../../../simulator/os/files/content-text.ts';
+import { byteLength, sliceContent } from '#simulator/os/files/content.ts';
+import { bytesOf } from '#simulator/os/files/content-bytes.ts';
+import { countLines, splitLines } from '#simulator/os/files/content-text.ts';
 import { readFile, statFile } from '../../files.ts';
 import type { ProgramStateOf } from '../../program-state.ts';
 import { strerror } from '../../strerror.ts';

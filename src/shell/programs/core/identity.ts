@@ -1,11 +1,11 @@
 /** User and host information: `id`, `whoami`, `uname`, `hostname`, `uptime`, `nproc`. */
 
-import { guestConfig } from '../../../simulator/guests/config.ts';
-import { guestCards } from '../../../simulator/guests/guest-addresses.ts';
-import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
-import { PROCESSORS } from '../../../simulator/hardware/processors.ts';
-import { hostsAddresses } from '../../../simulator/os/network/names.ts';
-import { kernelReleaseOf } from '../../../simulator/os/release.ts';
+import { guestConfig } from '#simulator/guests/config.ts';
+import { guestCards } from '#simulator/guests/guest-addresses.ts';
+import { runningGuest } from '#simulator/guests/lifecycle.ts';
+import { PROCESSORS } from '#simulator/hardware/processors.ts';
+import { hostsAddresses } from '#simulator/os/network/names.ts';
+import { kernelReleaseOf } from '#simulator/os/release.ts';
 import { hostnameOf } from '../../container.ts';
 import { readFile } from '../../files.ts';
 import { NotSimulated } from '../../not-simulated.ts';

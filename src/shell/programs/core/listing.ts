@@ -1,5 +1,5 @@
 /** Formats file modes and dates as in `ls -l`, for the programs that share this format. */
-import type { FileStat } from '../../../simulator/os/types.ts';
+import type { FileStat } from '#simulator/os/types.ts';
 import type { Process } from '../../types.ts';
 import { formatDate } from './dates.ts';
 

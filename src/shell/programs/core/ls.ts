@@ -1,6 +1,6 @@
 /** `ls`: lists directories in columns or, with `-l`, in long format. */
 
-import type { FileStat } from '../../../simulator/os/types.ts';
+import type { FileStat } from '#simulator/os/types.ts';
 import { listDirectory, statFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process } from '../../types.ts';

@@ -1,6 +1,6 @@
 /** Short programs: `clear`, `sleep`, `yes`, `tee`, `env` and `printenv`. */
 
-import { byteLength, repeatedContent } from '../../../simulator/os/files/content.ts';
+import { byteLength, repeatedContent } from '#simulator/os/files/content.ts';
 import { writeFile } from '../../files.ts';
 import type { ProgramStateOf } from '../../program-state.ts';
 import { strerror } from '../../strerror.ts';

@@ -1,5 +1,5 @@
 /** The path utilities `basename`, `dirname`, `readlink` and `realpath`. */
-import { parentOf } from '../../../simulator/os/files/paths.ts';
+import { parentOf } from '#simulator/os/files/paths.ts';
 import { realPath, statFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
 import { extraOperand, missingOperand, syncGnuProgram, warn } from './gnu.ts';

@@ -1,6 +1,6 @@
 /** `rm`: removes files and directory trees. */
 
-import { normalise } from '../../../simulator/os/files/paths.ts';
+import { normalise } from '#simulator/os/files/paths.ts';
 import { listDirectory, removeFile, statFile } from '../../files.ts';
 import { noteSkipped, skippedBelow } from '../../skipped-files.ts';
 import { strerror } from '../../strerror.ts';

@@ -1,6 +1,6 @@
 /** Programs that show or change file metadata and sizes: `stat`, `du`, `truncate` and `chmod`. */
 
-import type { FileStat } from '../../../simulator/os/types.ts';
+import type { FileStat } from '#simulator/os/types.ts';
 import { changeMode, listDirectory, realPath, resizeFile, statFile } from '../../files.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { strerror } from '../../strerror.ts';

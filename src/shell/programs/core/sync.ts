@@ -1,6 +1,6 @@
 /** `sync`: flushes buffered writes to disk. */
-import { importedPools } from '../../../simulator/zfs/pool-state.ts';
-import { syncPool } from '../../../simulator/zfs/txg.ts';
+import { importedPools } from '#simulator/zfs/pool-state.ts';
+import { syncPool } from '#simulator/zfs/txg.ts';
 import { statFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
 import { quoted, syncGnuProgram, warn } from './gnu.ts';

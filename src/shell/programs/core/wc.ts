@@ -1,7 +1,7 @@
 /** `wc`: counts lines, words and bytes. */
 
-import { byteLength } from '../../../simulator/os/files/content.ts';
-import { countLines, countWords } from '../../../simulator/os/files/content-text.ts';
+import { byteLength } from '#simulator/os/files/content.ts';
+import { countLines, countWords } from '#simulator/os/files/content-text.ts';
 import { charactersOf } from '../../plain-text.ts';
 import { gnuProgram, warn } from './gnu.ts';
 import { readInput } from './input.ts';

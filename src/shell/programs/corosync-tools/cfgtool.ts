@@ -1,7 +1,7 @@
 /** `corosync-cfgtool`: shows links, reloads the configuration or kills a node. */
-import { killNode, reloadConfig } from '../../../simulator/quorum/operations.ts';
-import type { ConfiguredNode, LinkView } from '../../../simulator/quorum/types.ts';
-import { corosyncConfig, linkViews, quorumView } from '../../../simulator/quorum/views.ts';
+import { killNode, reloadConfig } from '#simulator/quorum/operations.ts';
+import type { ConfiguredNode, LinkView } from '#simulator/quorum/types.ts';
+import { corosyncConfig, linkViews, quorumView } from '#simulator/quorum/views.ts';
 import { withIgnoredSettings } from '../../ignored-settings.ts';
 import type { Process } from '../../types.ts';
 import { parseShortOptions } from './short-options.ts';

@@ -1,8 +1,8 @@
 /** `corosync-cmapctl`: prints keys from corosync's configuration and runtime database (cmap), and sets one. */
-import { setDeviceVotes } from '../../../simulator/quorum/operations.ts';
-import { consensusMs, tokenMs } from '../../../simulator/quorum/timing.ts';
-import type { QuorumView } from '../../../simulator/quorum/types.ts';
-import { corosyncConfig, quorumView } from '../../../simulator/quorum/views.ts';
+import { setDeviceVotes } from '#simulator/quorum/operations.ts';
+import { consensusMs, tokenMs } from '#simulator/quorum/timing.ts';
+import type { QuorumView } from '#simulator/quorum/types.ts';
+import { corosyncConfig, quorumView } from '#simulator/quorum/views.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';

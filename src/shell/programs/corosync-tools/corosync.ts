@@ -2,11 +2,11 @@
  * The `corosync` command, which tests the configuration (`-t`), prints the version or runs the daemon in the
  * foreground.
  */
-import { launchUnit, stopUnit } from '../../../simulator/os/units.ts';
-import { epochMsOf, logStamp, wallTime } from '../../../simulator/os/wall-clock.ts';
-import { CONFIG_PATH, type ConfigCheck, checkConfig } from '../../../simulator/quorum/config-check.ts';
-import { ignoredCorosyncSettings } from '../../../simulator/quorum/config-keys.ts';
-import { quorumView } from '../../../simulator/quorum/views.ts';
+import { launchUnit, stopUnit } from '#simulator/os/units.ts';
+import { epochMsOf, logStamp, wallTime } from '#simulator/os/wall-clock.ts';
+import { CONFIG_PATH, type ConfigCheck, checkConfig } from '#simulator/quorum/config-check.ts';
+import { ignoredCorosyncSettings } from '#simulator/quorum/config-keys.ts';
+import { quorumView } from '#simulator/quorum/views.ts';
 import { readFile } from '../../files.ts';
 import { printIgnored } from '../../ignored-settings.ts';
 import { NotSimulated } from '../../not-simulated.ts';

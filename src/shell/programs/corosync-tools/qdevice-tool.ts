@@ -1,5 +1,5 @@
 /** `corosync-qdevice-tool`: shows the state of a node's QDevice and its connection to qnetd. */
-import { type QdeviceView, qdeviceView } from '../../../simulator/quorum/views.ts';
+import { type QdeviceView, qdeviceView } from '#simulator/quorum/views.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { parseShortOptions } from './short-options.ts';

@@ -1,5 +1,5 @@
 /** `corosync-qnetd-tool`: shows the clusters and nodes that are connected to a QDevice server. */
-import { type QnetdView, qnetdView } from '../../../simulator/quorum/views.ts';
+import { type QnetdView, qnetdView } from '#simulator/quorum/views.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { ALGORITHM_NAMES, tieBreakerText } from './qdevice-tool.ts';

@@ -1,5 +1,5 @@
 /** Renders the output of `corosync-quorumtool -s` and `-l` from one host's view of quorum. */
-import type { QuorumMember, QuorumView } from '../../../simulator/quorum/types.ts';
+import type { QuorumMember, QuorumView } from '#simulator/quorum/types.ts';
 
 export interface StatusStyle {
   /** Print node ids in hexadecimal (`0x%08x`) instead of decimal. */

@@ -1,8 +1,8 @@
 /** `corosync-quorumtool`: shows quorum and membership, and sets the expected votes. */
-import { asctimeText, wallTime } from '../../../simulator/os/wall-clock.ts';
-import { setExpectedVotes } from '../../../simulator/quorum/operations.ts';
-import type { QuorumView } from '../../../simulator/quorum/types.ts';
-import { quorumView } from '../../../simulator/quorum/views.ts';
+import { asctimeText, wallTime } from '#simulator/os/wall-clock.ts';
+import { setExpectedVotes } from '#simulator/quorum/operations.ts';
+import type { QuorumView } from '#simulator/quorum/types.ts';
+import { quorumView } from '#simulator/quorum/views.ts';
 import type { Process } from '../../types.ts';
 import { renderMembers, renderStatus, type StatusStyle } from './quorum-status.ts';
 import { parseShortOptions } from './short-options.ts';

@@ -1,6 +1,6 @@
 /** The Ceph tools. */
-import { cephRules } from '../../../simulator/ceph/on-demand.ts';
-import * as rules from '../../../simulator/ceph/rules.ts';
+import { cephRules } from '#simulator/ceph/on-demand.ts';
+import * as rules from '#simulator/ceph/rules.ts';
 import type { Program } from '../../types.ts';
 import { ceph } from '../ceph/ceph.ts';
 import { cephVolume } from '../ceph/ceph-volume.ts';

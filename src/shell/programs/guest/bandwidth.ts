@@ -1,6 +1,6 @@
 /** The `--bwlimit` option of the commands that copy disks. */
 
-import { configuredLimit, type LimitedOperation, parseLimit } from '../../../simulator/storage/bandwidth.ts';
+import { configuredLimit, type LimitedOperation, parseLimit } from '#simulator/storage/bandwidth.ts';
 import type { OptionDeclaration } from '../../pve-cli/declaration.ts';
 import type { Process } from '../../types.ts';
 

@@ -1,9 +1,9 @@
 /** The task of `qm clone` and `pct clone`. */
-import type { GuestKind } from '../../../simulator/guests/kinds.ts';
-import { configLock } from '../../../simulator/guests/locks.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
-import { freeVolume } from '../../../simulator/storage/allocate.ts';
-import type { VolumeId } from '../../../simulator/storage/types.ts';
+import type { GuestKind } from '#simulator/guests/kinds.ts';
+import { configLock } from '#simulator/guests/locks.ts';
+import { isWritable } from '#simulator/pmxcfs/cluster-status.ts';
+import { freeVolume } from '#simulator/storage/allocate.ts';
+import type { VolumeId } from '#simulator/storage/types.ts';
 import { prefixError } from '../../pve-cli/errors.ts';
 import { holdLock } from '../../pve-cli/file-lock.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';

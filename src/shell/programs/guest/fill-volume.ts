@@ -1,6 +1,6 @@
 /** Times the single write that stands for a long copy, so that a copy that does not fit fails part of the way. */
-import { usableStorage } from '../../../simulator/storage/config.ts';
-import { storageStatus } from '../../../simulator/storage/status.ts';
+import { usableStorage } from '#simulator/storage/config.ts';
+import { storageStatus } from '#simulator/storage/status.ts';
 import type { Process } from '../../types.ts';
 
 /** The progress, from 1 to 100 percent, at which `bytes` are either written or have used up the storage's free space. */

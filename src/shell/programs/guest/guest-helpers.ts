@@ -6,23 +6,18 @@ import {
   guestConfigFile,
   guestDigest,
   guestPath,
-} from '../../../simulator/guests/config.ts';
-import { formatGuestConfigFile, type GuestConfigFile } from '../../../simulator/guests/config-text.ts';
-import type { GuestKind } from '../../../simulator/guests/kinds.ts';
-import { configLock } from '../../../simulator/guests/locks.ts';
-import { missingConfigText } from '../../../simulator/guests/texts.ts';
-import { isManagedResource } from '../../../simulator/ha/live/node-guests.ts';
-import { type Resource, resourcesOf } from '../../../simulator/ha/live/resources.ts';
-import { lockTimeoutText } from '../../../simulator/os/locks.ts';
-import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
-import {
-  databaseErrorOf,
-  hasQuorum,
-  isWritable,
-  writeErrorText,
-} from '../../../simulator/pmxcfs/cluster-status.ts';
-import { commitFile, commitRemoval } from '../../../simulator/pmxcfs/replicate.ts';
-import { isOn } from '../../../simulator/settings/values.ts';
+} from '#simulator/guests/config.ts';
+import { formatGuestConfigFile, type GuestConfigFile } from '#simulator/guests/config-text.ts';
+import type { GuestKind } from '#simulator/guests/kinds.ts';
+import { configLock } from '#simulator/guests/locks.ts';
+import { missingConfigText } from '#simulator/guests/texts.ts';
+import { isManagedResource } from '#simulator/ha/live/node-guests.ts';
+import { type Resource, resourcesOf } from '#simulator/ha/live/resources.ts';
+import { lockTimeoutText } from '#simulator/os/locks.ts';
+import { isPveAtLeast } from '#simulator/os/version-order.ts';
+import { databaseErrorOf, hasQuorum, isWritable, writeErrorText } from '#simulator/pmxcfs/cluster-status.ts';
+import { commitFile, commitRemoval } from '#simulator/pmxcfs/replicate.ts';
+import { isOn } from '#simulator/settings/values.ts';
 import { removeGuestAccess } from '../../access/remove-guest.ts';
 import type { OptionDeclaration } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/errors.ts';

@@ -1,15 +1,15 @@
 /** `qm migrate`, `pct migrate`: move a guest to another node, or ask HA to. */
 
-import type { GuestKind } from '../../../simulator/guests/kinds.ts';
-import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
-import { configLock, migrationLock } from '../../../simulator/guests/locks.ts';
-import { migrationRefusal } from '../../../simulator/migration/blockers.ts';
-import { cancelMigration, startMigration } from '../../../simulator/migration/on-demand.ts';
-import { migrationOf } from '../../../simulator/migration/state.ts';
-import { abortedText, migrationRefusalText } from '../../../simulator/migration/texts.ts';
-import type { MigrationMode, MigrationRequest } from '../../../simulator/migration/types.ts';
-import { clockText, dateText, wallTime } from '../../../simulator/os/wall-clock.ts';
-import { addressIn } from '../../../simulator/replication/traffic.ts';
+import type { GuestKind } from '#simulator/guests/kinds.ts';
+import { runningGuest } from '#simulator/guests/lifecycle.ts';
+import { configLock, migrationLock } from '#simulator/guests/locks.ts';
+import { migrationRefusal } from '#simulator/migration/blockers.ts';
+import { cancelMigration, startMigration } from '#simulator/migration/on-demand.ts';
+import { migrationOf } from '#simulator/migration/state.ts';
+import { abortedText, migrationRefusalText } from '#simulator/migration/texts.ts';
+import type { MigrationMode, MigrationRequest } from '#simulator/migration/types.ts';
+import { clockText, dateText, wallTime } from '#simulator/os/wall-clock.ts';
+import { addressIn } from '#simulator/replication/traffic.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { clusterNodes, validateNodeName } from '../../pve-cli/cluster-nodes.ts';
 import { type CommandDeclaration, enumValidator, type OptionDeclaration } from '../../pve-cli/declaration.ts';

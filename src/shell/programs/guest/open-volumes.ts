@@ -1,9 +1,9 @@
 /** Keeps the ZFS volumes that a task reads or writes busy, so that nobody destroys them or exports their pool. */
-import { addLocks, releaseLocks } from '../../../simulator/os/locks.ts';
-import type { VolumeId } from '../../../simulator/storage/types.ts';
-import { findVolume } from '../../../simulator/storage/volumes.ts';
-import { volumeDatasetOf } from '../../../simulator/storage/zfspool/location.ts';
-import { zfsLockName } from '../../../simulator/zfs/dataset/in-transfer.ts';
+import { addLocks, releaseLocks } from '#simulator/os/locks.ts';
+import type { VolumeId } from '#simulator/storage/types.ts';
+import { findVolume } from '#simulator/storage/volumes.ts';
+import { volumeDatasetOf } from '#simulator/storage/zfspool/location.ts';
+import { zfsLockName } from '#simulator/zfs/dataset/in-transfer.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
 
 /**

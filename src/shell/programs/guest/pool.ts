@@ -1,6 +1,6 @@
 /** The `--pool` option, which adds a new guest to a resource pool. */
 
-import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
+import { commitFile } from '#simulator/pmxcfs/replicate.ts';
 import { userConfigOf } from '../../access/rows.ts';
 import { formatUserConfig, USER_CFG } from '../../access/user-config.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';

@@ -1,10 +1,10 @@
 /** `start`, `stop`, `shutdown` and `reboot` of `qm` and `pct`, executed locally or delegated to HA. */
 
-import type { GuestKind } from '../../../simulator/guests/kinds.ts';
-import { backupProcessLock, configLock } from '../../../simulator/guests/locks.ts';
-import { isHeld } from '../../../simulator/os/locks.ts';
-import { isOn } from '../../../simulator/settings/values.ts';
-import { endTask } from '../../../simulator/tasks/tasks.ts';
+import type { GuestKind } from '#simulator/guests/kinds.ts';
+import { backupProcessLock, configLock } from '#simulator/guests/locks.ts';
+import { isHeld } from '#simulator/os/locks.ts';
+import { isOn } from '#simulator/settings/values.ts';
+import { endTask } from '#simulator/tasks/tasks.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { holdLock } from '../../pve-cli/file-lock.ts';

@@ -1,12 +1,12 @@
 /** The read-only subcommands `status`, `config` and `pending` of `qm` and `pct`. */
 
-import type { GuestConfig, GuestConfigFile } from '../../../simulator/guests/config-text.ts';
-import type { GuestKind } from '../../../simulator/guests/kinds.ts';
-import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
-import { type RunState, runStateOf } from '../../../simulator/guests/pausing.ts';
-import { configAfterPending } from '../../../simulator/guests/vm-changes.ts';
-import { encodeText } from '../../../simulator/os/files/encoded-text.ts';
-import { splitList } from '../../../simulator/settings/values.ts';
+import type { GuestConfig, GuestConfigFile } from '#simulator/guests/config-text.ts';
+import type { GuestKind } from '#simulator/guests/kinds.ts';
+import { runningGuest } from '#simulator/guests/lifecycle.ts';
+import { type RunState, runStateOf } from '#simulator/guests/pausing.ts';
+import { configAfterPending } from '#simulator/guests/vm-changes.ts';
+import { encodeText } from '#simulator/os/files/encoded-text.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import { currentStatus } from '../../api/guest-status.ts';
 import { type ApiObject, type ApiValue, isObject } from '../../api/schema.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';

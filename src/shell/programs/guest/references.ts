@@ -1,6 +1,6 @@
 /** References to a guest in the HA and storage replication configurations. Either one blocks destroying the guest. */
-import type { GuestKind } from '../../../simulator/guests/kinds.ts';
-import { jobsOf, writeJobs } from '../../../simulator/replication/jobs.ts';
+import type { GuestKind } from '#simulator/guests/kinds.ts';
+import { jobsOf, writeJobs } from '#simulator/replication/jobs.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Process } from '../../types.ts';
 import { withHaLock } from '../ha-manager/ha-lock.ts';

@@ -3,13 +3,13 @@
  * only the initial checks are simulated: reachability, certificate fingerprint, API token and a free VMID.
  */
 
-import { clusterGuests } from '../../../simulator/guests/config.ts';
-import type { GuestKind } from '../../../simulator/guests/kinds.ts';
-import { resolveName } from '../../../simulator/os/network/names.ts';
-import { runningPmxcfs } from '../../../simulator/pmxcfs/cluster-status.ts';
-import { entryAt } from '../../../simulator/pmxcfs/database.ts';
-import { readProperties } from '../../../simulator/settings/property-string.ts';
-import { INTEGER, propertyString, REQUIRED_TEXT, TEXT } from '../../../simulator/settings/schemas.ts';
+import { clusterGuests } from '#simulator/guests/config.ts';
+import type { GuestKind } from '#simulator/guests/kinds.ts';
+import { resolveName } from '#simulator/os/network/names.ts';
+import { runningPmxcfs } from '#simulator/pmxcfs/cluster-status.ts';
+import { entryAt } from '#simulator/pmxcfs/database.ts';
+import { readProperties } from '#simulator/settings/property-string.ts';
+import { INTEGER, propertyString, REQUIRED_TEXT, TEXT } from '#simulator/settings/schemas.ts';
 import {
   type CommandDeclaration,
   type OptionDeclaration,

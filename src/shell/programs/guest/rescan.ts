@@ -1,13 +1,13 @@
 /** Logic shared by `qm disk rescan` and `pct rescan`. Each tool supplies its own messages. */
 
-import type { GuestConfig } from '../../../simulator/guests/config.ts';
-import { guestDisks } from '../../../simulator/guests/disks.ts';
-import type { GuestKind } from '../../../simulator/guests/kinds.ts';
-import { configLock } from '../../../simulator/guests/locks.ts';
-import { withUnused } from '../../../simulator/guests/vm-changes.ts';
-import { isForNode, storagesOf } from '../../../simulator/storage/config.ts';
-import type { Volume } from '../../../simulator/storage/types.ts';
-import { listVolumes } from '../../../simulator/storage/volumes.ts';
+import type { GuestConfig } from '#simulator/guests/config.ts';
+import { guestDisks } from '#simulator/guests/disks.ts';
+import type { GuestKind } from '#simulator/guests/kinds.ts';
+import { configLock } from '#simulator/guests/locks.ts';
+import { withUnused } from '#simulator/guests/vm-changes.ts';
+import { isForNode, storagesOf } from '#simulator/storage/config.ts';
+import type { Volume } from '#simulator/storage/types.ts';
+import { listVolumes } from '#simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
 import { awaitLock } from '../../pve-cli/file-lock.ts';

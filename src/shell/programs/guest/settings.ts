@@ -1,5 +1,5 @@
 /** Derives the options of `qm` and `pct` from the table of guest options. */
-import { type GuestType, guestOptions } from '../../../simulator/settings/guest-options.ts';
+import { type GuestType, guestOptions } from '#simulator/settings/guest-options.ts';
 import type { OptionDeclaration } from '../../pve-cli/declaration.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 

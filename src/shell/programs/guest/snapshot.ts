@@ -1,10 +1,10 @@
 /** `snapshot`, `rollback`, `delsnapshot` and `listsnapshot` of `qm` and `pct`. */
 
-import type { GuestConfig, GuestConfigFile } from '../../../simulator/guests/config-text.ts';
-import { attachedDisks, guestDisks } from '../../../simulator/guests/disks.ts';
-import type { GuestKind } from '../../../simulator/guests/kinds.ts';
-import { configLock, migrationLock } from '../../../simulator/guests/locks.ts';
-import { skippedFreezeLines } from '../../../simulator/guests/skipped-freeze.ts';
+import type { GuestConfig, GuestConfigFile } from '#simulator/guests/config-text.ts';
+import { attachedDisks, guestDisks } from '#simulator/guests/disks.ts';
+import type { GuestKind } from '#simulator/guests/kinds.ts';
+import { configLock, migrationLock } from '#simulator/guests/locks.ts';
+import { skippedFreezeLines } from '#simulator/guests/skipped-freeze.ts';
 import {
   clearRollbackPath,
   deleteGuestSnapshot,
@@ -13,11 +13,11 @@ import {
   type SnapshotRefusal,
   type SnapshotResult,
   takeGuestSnapshot,
-} from '../../../simulator/guests/snapshots.ts';
-import { clockText, dateText, type WallTime, wallTime } from '../../../simulator/os/wall-clock.ts';
-import { jobsOf } from '../../../simulator/replication/jobs.ts';
-import { jobWithoutSnapshot, replicatedVolumes } from '../../../simulator/replication/volumes.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
+} from '#simulator/guests/snapshots.ts';
+import { clockText, dateText, type WallTime, wallTime } from '#simulator/os/wall-clock.ts';
+import { jobsOf } from '#simulator/replication/jobs.ts';
+import { jobWithoutSnapshot, replicatedVolumes } from '#simulator/replication/volumes.ts';
+import { storageRefusalText } from '#simulator/storage/texts.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';

@@ -1,16 +1,16 @@
 /** Starts and stops guests from a task worker, waiting for completion. */
-import { cloudInitDrive } from '../../../simulator/guests/cloud-init.ts';
-import { GENERATING_ISO_MESSAGE } from '../../../simulator/guests/cloud-init-drive.ts';
-import { guestConfig } from '../../../simulator/guests/config.ts';
-import type { GuestKind } from '../../../simulator/guests/kinds.ts';
+import { cloudInitDrive } from '#simulator/guests/cloud-init.ts';
+import { GENERATING_ISO_MESSAGE } from '#simulator/guests/cloud-init-drive.ts';
+import { guestConfig } from '#simulator/guests/config.ts';
+import type { GuestKind } from '#simulator/guests/kinds.ts';
 import {
   type GuestResult,
   runningGuest,
   shutDownGuest,
   startGuest,
   stopGuest,
-} from '../../../simulator/guests/lifecycle.ts';
-import { guestRefusalText, startWarnings } from '../../../simulator/guests/texts.ts';
+} from '#simulator/guests/lifecycle.ts';
+import { guestRefusalText, startWarnings } from '#simulator/guests/texts.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 

@@ -1,5 +1,5 @@
 /** Reads `--targetstorage`: `1`, or a list of `SOURCE:TARGET` pairs with at most one storage for all other disks. */
-import type { StorageMap } from '../../../simulator/migration/types.ts';
+import type { StorageMap } from '#simulator/migration/types.ts';
 import { failParameter } from '../../pve-cli/errors.ts';
 
 const refuse = (reason: string): never =>

@@ -1,10 +1,10 @@
 /** `qm template` and `pct template`: convert a guest into a template for cloning. */
 
-import { attachedDisks, formatDiskEntry } from '../../../simulator/guests/disks.ts';
-import type { GuestKind } from '../../../simulator/guests/kinds.ts';
-import { configLock } from '../../../simulator/guests/locks.ts';
-import { isOn } from '../../../simulator/settings/values.ts';
-import { makeBase } from '../../../simulator/storage/base-volume.ts';
+import { attachedDisks, formatDiskEntry } from '#simulator/guests/disks.ts';
+import type { GuestKind } from '#simulator/guests/kinds.ts';
+import { configLock } from '#simulator/guests/locks.ts';
+import { isOn } from '#simulator/settings/values.ts';
+import { makeBase } from '#simulator/storage/base-volume.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';

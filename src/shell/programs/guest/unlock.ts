@@ -1,7 +1,7 @@
 /** `qm unlock` and `pct unlock`: remove the lock from a guest's configuration. */
 
-import type { GuestKind } from '../../../simulator/guests/kinds.ts';
-import { configLock } from '../../../simulator/guests/locks.ts';
+import type { GuestKind } from '#simulator/guests/kinds.ts';
+import { configLock } from '#simulator/guests/locks.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError } from '../../pve-cli/errors.ts';

@@ -1,7 +1,7 @@
 /** `ha-manager migrate`, `relocate`, `crm-command …`: requests that the master reads in its next round. */
-import { queueCommand } from '../../../simulator/ha/live/files.ts';
-import { previewMove } from '../../../simulator/ha/live/move-preview.ts';
-import type { MoveKind } from '../../../simulator/ha/types.ts';
+import { queueCommand } from '#simulator/ha/live/files.ts';
+import { previewMove } from '#simulator/ha/live/move-preview.ts';
+import type { MoveKind } from '#simulator/ha/types.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { clusterNodes, validateNodeName } from '../../pve-cli/cluster-nodes.ts';
 import { type CommandDeclaration, enumValidator } from '../../pve-cli/declaration.ts';

@@ -1,11 +1,11 @@
 /**
  * `ha-manager groupadd`, `groupset`, `groupremove` and `groupconfig`. Proxmox VE 7 and 8 use groups instead of rules.
  */
-import { GROUPS, writeText } from '../../../simulator/ha/live/files.ts';
-import { formatRuleSections } from '../../../simulator/ha/live/rules-text.ts';
-import { hasQuorum } from '../../../simulator/pmxcfs/cluster-status.ts';
-import type { Section } from '../../../simulator/pmxcfs/section-config.ts';
-import { splitList } from '../../../simulator/settings/values.ts';
+import { GROUPS, writeText } from '#simulator/ha/live/files.ts';
+import { formatRuleSections } from '#simulator/ha/live/rules-text.ts';
+import { hasQuorum } from '#simulator/pmxcfs/cluster-status.ts';
+import type { Section } from '#simulator/pmxcfs/section-config.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import { groupSections, requireGroups } from '../../api/ha-rules.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import {

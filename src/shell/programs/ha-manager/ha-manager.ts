@@ -1,5 +1,5 @@
-import { lrmStatusPath, managerStatusOrEmpty, readText } from '../../../simulator/ha/live/files.ts';
-import { clusterState } from '../../../simulator/ha/live/status.ts';
+import { lrmStatusPath, managerStatusOrEmpty, readText } from '#simulator/ha/live/files.ts';
+import { clusterState } from '#simulator/ha/live/status.ts';
 import { haStatusRows } from '../../api/ha.ts';
 import { withAliases } from '../../pve-cli/declaration.ts';
 import { prettyJson } from '../../pve-cli/perl-json.ts';

@@ -1,6 +1,6 @@
 /** Removes a resource from HA management. */
 
-import { splitList } from '../../../simulator/settings/values.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import type { Process } from '../../types.ts';
 import { readHaResources, writeHaResources } from './resource-config.ts';
 import { ruleSections, writeRules } from './rule-config.ts';

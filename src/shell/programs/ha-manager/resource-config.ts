@@ -1,8 +1,8 @@
 /** Options, configuration access and precondition checks shared by the commands for HA resources. */
-import { findGuest } from '../../../simulator/guests/config.ts';
-import { RESOURCES, readManagerStatus, readText, writeText } from '../../../simulator/ha/live/files.ts';
-import { formatResources, type Resource, readResources } from '../../../simulator/ha/live/resources.ts';
-import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
+import { findGuest } from '#simulator/guests/config.ts';
+import { RESOURCES, readManagerStatus, readText, writeText } from '#simulator/ha/live/files.ts';
+import { formatResources, type Resource, readResources } from '#simulator/ha/live/resources.ts';
+import { isPveAtLeast } from '#simulator/os/version-order.ts';
 import { enumValidator, type OptionDeclaration } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Process, ShellContext } from '../../types.ts';

@@ -1,8 +1,8 @@
 /** The `ha-manager` subcommands for HA resources: `add`, `set`, `remove` and `config`. */
-import { clusterGuests, findGuest } from '../../../simulator/guests/config.ts';
-import type { Resource } from '../../../simulator/ha/live/resources.ts';
-import { hasQuorum } from '../../../simulator/pmxcfs/cluster-status.ts';
-import { splitList } from '../../../simulator/settings/values.ts';
+import { clusterGuests, findGuest } from '#simulator/guests/config.ts';
+import type { Resource } from '#simulator/ha/live/resources.ts';
+import { hasQuorum } from '#simulator/pmxcfs/cluster-status.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import { areGroupsMigrated } from '../../api/ha-rules.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import {

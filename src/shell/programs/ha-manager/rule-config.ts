@@ -1,10 +1,10 @@
 /** Command-line options for HA rules, and reading, validating and writing `/etc/pve/ha/rules.cfg`. */
-import { GROUPS, RULES, readText, writeText } from '../../../simulator/ha/live/files.ts';
-import { formatRuleSections } from '../../../simulator/ha/live/rules-text.ts';
-import { compileRules } from '../../../simulator/ha/rules/compile.ts';
-import { readGroups, readRules } from '../../../simulator/ha/rules/parse.ts';
-import type { DroppedRule, Group, Rule } from '../../../simulator/ha/rules/types.ts';
-import { readSections, type Section } from '../../../simulator/pmxcfs/section-config.ts';
+import { GROUPS, RULES, readText, writeText } from '#simulator/ha/live/files.ts';
+import { formatRuleSections } from '#simulator/ha/live/rules-text.ts';
+import { compileRules } from '#simulator/ha/rules/compile.ts';
+import { readGroups, readRules } from '#simulator/ha/rules/parse.ts';
+import type { DroppedRule, Group, Rule } from '#simulator/ha/rules/types.ts';
+import { readSections, type Section } from '#simulator/pmxcfs/section-config.ts';
 import { clusterNodes } from '../../pve-cli/cluster-nodes.ts';
 import { deleteOption, enumValidator, type OptionDeclaration } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/errors.ts';

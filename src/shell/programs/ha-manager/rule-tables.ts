@@ -1,6 +1,6 @@
 /** `ha-manager rules list` and `rules config`: print the HA rules as tables. */
-import { allRules } from '../../../simulator/ha/live/move-preview.ts';
-import type { Rule } from '../../../simulator/ha/rules/types.ts';
+import { allRules } from '#simulator/ha/live/move-preview.ts';
+import type { Rule } from '#simulator/ha/rules/types.ts';
 import type { ResponseSchema } from '../../api/schema.ts';
 import { type CommandDeclaration, enumValidator, type Parameters } from '../../pve-cli/declaration.ts';
 import { printResult } from '../../pve-cli/print-result.ts';

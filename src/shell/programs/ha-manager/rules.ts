@@ -1,10 +1,10 @@
 /** The `ha-manager rules` subcommands that change HA rules: `add`, `set` and `remove`. */
 
-import { REQUIRED_PROPERTIES } from '../../../simulator/ha/live/rules-text.ts';
-import type { Rule } from '../../../simulator/ha/rules/types.ts';
-import { hasQuorum } from '../../../simulator/pmxcfs/cluster-status.ts';
-import type { Section } from '../../../simulator/pmxcfs/section-config.ts';
-import { splitList } from '../../../simulator/settings/values.ts';
+import { REQUIRED_PROPERTIES } from '#simulator/ha/live/rules-text.ts';
+import type { Rule } from '#simulator/ha/rules/types.ts';
+import { hasQuorum } from '#simulator/pmxcfs/cluster-status.ts';
+import type { Section } from '#simulator/pmxcfs/section-config.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';

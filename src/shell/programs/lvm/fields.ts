@@ -1,6 +1,6 @@
 /** The columns of LVM reports on physical volumes, volume groups and logical volumes. */
-import type { LogicalVolume } from '../../../simulator/hardware/types.ts';
-import { mapperPath } from '../../../simulator/os/disks/logical-volumes.ts';
+import type { LogicalVolume } from '#simulator/hardware/types.ts';
+import { mapperPath } from '#simulator/os/disks/logical-volumes.ts';
 import type { PhysicalVolume } from './physical-volumes.ts';
 import { lvmSize, type SizeStyle } from './size.ts';
 

@@ -1,7 +1,7 @@
 /** `pvcreate`, `pvremove`, `vgcreate` and `vgremove`: create and remove physical volumes and volume groups. */
 
-import type { BlockDevice } from '../../../simulator/os/disks/block-devices.ts';
-import { dropGroup, makeGroup, removeLogicalVolume } from '../../../simulator/os/disks/volume-edit.ts';
+import type { BlockDevice } from '#simulator/os/disks/block-devices.ts';
+import { dropGroup, makeGroup, removeLogicalVolume } from '#simulator/os/disks/volume-edit.ts';
 import { isBusy } from '../../block-devices/busy.ts';
 import { blockNode } from '../../block-devices/nodes.ts';
 import { nodeNamed, rejectIfPresent } from '../../block-devices/operand.ts';

@@ -1,10 +1,10 @@
 /** Lists the LVM physical volumes of a host with their volume groups. */
-import type { World } from '../../../simulator/cluster.ts';
-import { disksOf, partitionName } from '../../../simulator/hardware/disks.ts';
-import type { Disk, VolumeGroup } from '../../../simulator/hardware/types.ts';
-import { SECTOR } from '../../../simulator/os/disks/block-devices.ts';
-import { diskMounts } from '../../../simulator/os/disks/disk-file-systems.ts';
-import { groupOn, mapperPath } from '../../../simulator/os/disks/logical-volumes.ts';
+import type { World } from '#simulator/cluster.ts';
+import { disksOf, partitionName } from '#simulator/hardware/disks.ts';
+import type { Disk, VolumeGroup } from '#simulator/hardware/types.ts';
+import { SECTOR } from '#simulator/os/disks/block-devices.ts';
+import { diskMounts } from '#simulator/os/disks/disk-file-systems.ts';
+import { groupOn, mapperPath } from '#simulator/os/disks/logical-volumes.ts';
 
 export interface PhysicalVolume {
   readonly group: VolumeGroup;

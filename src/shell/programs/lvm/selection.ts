@@ -1,6 +1,6 @@
 /** Resolves the operands of LVM programs to volume groups, physical volumes or logical volumes. */
 
-import { mapperPath } from '../../../simulator/os/disks/logical-volumes.ts';
+import { mapperPath } from '#simulator/os/disks/logical-volumes.ts';
 import { nodeNamed } from '../../block-devices/operand.ts';
 import type { Process } from '../../types.ts';
 import type { ReportKind, ReportRow } from './fields.ts';

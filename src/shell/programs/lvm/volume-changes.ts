@@ -1,13 +1,13 @@
 /** The commands that change logical volumes: `lvcreate`, `lvextend`, `lvremove` and `lvrename`. */
-import { findDisk } from '../../../simulator/hardware/disks.ts';
-import type { LogicalVolume } from '../../../simulator/hardware/types.ts';
-import { firstExtent, mapperPath } from '../../../simulator/os/disks/logical-volumes.ts';
+import { findDisk } from '#simulator/hardware/disks.ts';
+import type { LogicalVolume } from '#simulator/hardware/types.ts';
+import { firstExtent, mapperPath } from '#simulator/os/disks/logical-volumes.ts';
 import {
   makeVolume,
   removeLogicalVolume,
   renameLogicalVolume,
   resizeLogicalVolume,
-} from '../../../simulator/os/disks/volume-edit.ts';
+} from '#simulator/os/disks/volume-edit.ts';
 import { blockNode } from '../../block-devices/nodes.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { syncProgram } from '../../sync-program.ts';

@@ -1,6 +1,6 @@
 /** Reading and writing files in nano, with its status messages. */
-import { isBulk } from '../../../simulator/os/files/content.ts';
-import type { Errno } from '../../../simulator/os/types.ts';
+import { isBulk } from '#simulator/os/files/content.ts';
+import type { Errno } from '#simulator/os/types.ts';
 import { isDirectory, readFile, splitPath, statFile, writeFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process } from '../../types.ts';

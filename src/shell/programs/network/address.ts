@@ -1,7 +1,7 @@
 /** Network and broadcast addresses. */
 
-import { netmask, parseIpv4 } from '../../../simulator/hardware/ipv4.ts';
-import type { Nic } from '../../../simulator/hardware/types.ts';
+import { netmask, parseIpv4 } from '#simulator/hardware/ipv4.ts';
+import type { Nic } from '#simulator/hardware/types.ts';
 
 /** Formats a 32-bit number as an IPv4 address: `3232235776` → `192.168.1.0`. */
 function formatIpv4(value: number): string {

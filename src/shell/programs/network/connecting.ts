@@ -1,5 +1,5 @@
 /** Simulates failing connections to network services that do not exist. */
-import { resolveName } from '../../../simulator/os/network/names.ts';
+import { resolveName } from '#simulator/os/network/names.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
 import { checkReachability } from './reach.ts';
 

@@ -1,6 +1,6 @@
 /** `ethtool`: link, speed, driver and offloads of a network interface. */
-import { cardModel, findNic, parseOffloads, pciAddress } from '../../../simulator/hardware/network-card.ts';
-import { kernelReleaseOf } from '../../../simulator/os/release.ts';
+import { cardModel, findNic, parseOffloads, pciAddress } from '#simulator/hardware/network-card.ts';
+import { kernelReleaseOf } from '#simulator/os/release.ts';
 import { NotSimulated, partialNote, rejectIfListed } from '../../not-simulated.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';

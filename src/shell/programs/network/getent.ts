@@ -1,7 +1,7 @@
 /** `getent`: looks up hosts and user accounts. */
 
-import { parseIpv4 } from '../../../simulator/hardware/ipv4.ts';
-import { nameOfAddress, resolveName } from '../../../simulator/os/network/names.ts';
+import { parseIpv4 } from '#simulator/hardware/ipv4.ts';
+import { nameOfAddress, resolveName } from '#simulator/os/network/names.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';

@@ -1,6 +1,6 @@
 /** The network interfaces visible inside a container or VM. */
-import type { World } from '../../../simulator/cluster.ts';
-import { type GuestCard, guestCards } from '../../../simulator/guests/guest-addresses.ts';
+import type { World } from '#simulator/cluster.ts';
+import { type GuestCard, guestCards } from '#simulator/guests/guest-addresses.ts';
 import type { ContainerView } from '../../types.ts';
 import type { AddressedView } from './interfaces.ts';
 

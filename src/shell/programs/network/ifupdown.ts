@@ -1,13 +1,13 @@
 /** `ifreload`, `ifup` and `ifdown` of ifupdown2. */
 
-import { setNicUp } from '../../../simulator/hardware/power.ts';
-import { setAddress } from '../../../simulator/hardware/reachability.ts';
-import { readInterfaces } from '../../../simulator/os/network/interfaces-file.ts';
+import { setNicUp } from '#simulator/hardware/power.ts';
+import { setAddress } from '#simulator/hardware/reachability.ts';
+import { readInterfaces } from '#simulator/os/network/interfaces-file.ts';
 import {
   applyInterfaces,
   ignoredInterfaceSettings,
   interfaceErrors,
-} from '../../../simulator/os/network/networking.ts';
+} from '#simulator/os/network/networking.ts';
 import { printIgnored } from '../../ignored-settings.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { syncProgram } from '../../sync-program.ts';

@@ -1,10 +1,10 @@
 /** The network interfaces the kernel of a host shows: loopback, cards, bridges, and the ports of guests. */
 
-import type { World } from '../../../simulator/cluster.ts';
-import { guestCards } from '../../../simulator/guests/guest-addresses.ts';
-import { hasCarrier } from '../../../simulator/hardware/reachability.ts';
-import type { Nic } from '../../../simulator/hardware/types.ts';
-import { type LinkChange, linkChanges } from '../../../simulator/os/network/link-history.ts';
+import type { World } from '#simulator/cluster.ts';
+import { guestCards } from '#simulator/guests/guest-addresses.ts';
+import { hasCarrier } from '#simulator/hardware/reachability.ts';
+import type { Nic } from '#simulator/hardware/types.ts';
+import { type LinkChange, linkChanges } from '#simulator/os/network/link-history.ts';
 
 export interface InterfaceView {
   readonly index: number;

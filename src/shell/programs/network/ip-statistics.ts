@@ -1,5 +1,5 @@
 /** The counters of `ip -s`. Packets are not simulated: traffic is a steady trickle for as long as there was a link. */
-import type { World } from '../../../simulator/cluster.ts';
+import type { World } from '#simulator/cluster.ts';
 import { carrierChanges, interfacesOf } from './interfaces.ts';
 
 const PACKETS_PER_SECOND = 20;

@@ -1,6 +1,6 @@
 /** `ip`: addresses, links, routes and neighbours of a host. */
 
-import { setNicUp } from '../../../simulator/hardware/power.ts';
+import { setNicUp } from '#simulator/hardware/power.ts';
 import { NotSimulated, rejectIfListed } from '../../not-simulated.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { ContainerView, Process, Program } from '../../types.ts';

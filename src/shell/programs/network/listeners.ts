@@ -1,6 +1,6 @@
 /** The sockets on which the services of a host listen. */
-import type { World } from '../../../simulator/cluster.ts';
-import { configuredNode } from '../../../simulator/quorum/paths.ts';
+import type { World } from '#simulator/cluster.ts';
+import { configuredNode } from '#simulator/quorum/paths.ts';
 
 export interface Listener {
   readonly unit: string;

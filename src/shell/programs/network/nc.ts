@@ -1,7 +1,7 @@
 /** `nc -z`: tests whether a port is open. The messages are those of netcat-traditional, which Debian installs. */
-import { cephClusterOf } from '../../../simulator/ceph/config.ts';
-import { parseIpv4 } from '../../../simulator/hardware/ipv4.ts';
-import { nameOfAddress, resolveName } from '../../../simulator/os/network/names.ts';
+import { cephClusterOf } from '#simulator/ceph/config.ts';
+import { parseIpv4 } from '#simulator/hardware/ipv4.ts';
+import { nameOfAddress, resolveName } from '#simulator/os/network/names.ts';
 import { COST, chargeWork } from '../../limits.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';

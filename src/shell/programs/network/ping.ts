@@ -1,8 +1,8 @@
 /** `ping`: sends echo requests, each evaluated against the current state of the network. */
 
-import { parseIpv4 } from '../../../simulator/hardware/ipv4.ts';
-import type { Nic } from '../../../simulator/hardware/types.ts';
-import { nameOfAddress, resolveName } from '../../../simulator/os/network/names.ts';
+import { parseIpv4 } from '#simulator/hardware/ipv4.ts';
+import type { Nic } from '#simulator/hardware/types.ts';
+import { nameOfAddress, resolveName } from '#simulator/os/network/names.ts';
 import { Interrupted } from '../../interrupted.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import type { ProgramStateOf } from '../../program-state.ts';

@@ -1,15 +1,15 @@
 /** Determines whether a packet from a host reaches an IP address. */
 
-import type { World } from '../../../simulator/cluster.ts';
-import { isOnLink, parseIpv4 } from '../../../simulator/hardware/ipv4.ts';
+import type { World } from '#simulator/cluster.ts';
+import { isOnLink, parseIpv4 } from '#simulator/hardware/ipv4.ts';
 import {
   canReachAddress,
   canSend,
   findAddress,
   latencyMs,
   passesPackets,
-} from '../../../simulator/hardware/reachability.ts';
-import type { Host, Nic } from '../../../simulator/hardware/types.ts';
+} from '#simulator/hardware/reachability.ts';
+import type { Host, Nic } from '#simulator/hardware/types.ts';
 
 export type Reachability =
   /** A reply arrives. `oneWayMs` is the network latency. */

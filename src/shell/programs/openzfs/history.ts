@@ -1,5 +1,5 @@
 /** Records command lines for `zpool history`. */
-import type { Pool } from '../../../simulator/zfs/types.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
 import type { Invocation } from './invocation.ts';
 import { forEachPool } from './open-pool.ts';
 

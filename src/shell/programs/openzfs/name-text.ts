@@ -1,4 +1,4 @@
-import type { NameProblem } from '../../../simulator/zfs/names.ts';
+import type { NameProblem } from '#simulator/zfs/names.ts';
 
 const TEXTS: Readonly<Record<Exclude<NameProblem['rule'], 'name.character'>, string>> = {
   'name.too-long': 'name is too long',

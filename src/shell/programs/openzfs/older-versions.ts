@@ -1,6 +1,6 @@
 /** Adapts subcommand declarations to older OpenZFS versions. */
-import { isAtLeast } from '../../../simulator/zfs/features.ts';
-import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
+import { isAtLeast } from '#simulator/zfs/features.ts';
+import type { OpenZfsVersion } from '#simulator/zfs/types.ts';
 import type { Subcommand } from './declaration.ts';
 
 /** `[-j]` or `[-j [--json-int]]` in a usage text. */

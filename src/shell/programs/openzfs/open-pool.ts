@@ -1,7 +1,7 @@
 /** Finding the pools that a command names. */
-import { poolNameProblem } from '../../../simulator/zfs/names.ts';
-import { importedPools, poolByName } from '../../../simulator/zfs/pool-state.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
+import { poolNameProblem } from '#simulator/zfs/names.ts';
+import { importedPools, poolByName } from '#simulator/zfs/pool-state.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
 import type { Invocation } from './invocation.ts';
 import { nameProblemText } from './name-text.ts';
 

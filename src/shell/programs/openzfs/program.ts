@@ -1,8 +1,8 @@
 /** Builds the zpool and zfs shell programs from their declarations. */
 
-import { isAtLeast } from '../../../simulator/zfs/features.ts';
-import { catchUpWorkloads } from '../../../simulator/zfs/guest-workload.ts';
-import { zfsOf } from '../../../simulator/zfs/pool-state.ts';
+import { isAtLeast } from '#simulator/zfs/features.ts';
+import { catchUpWorkloads } from '#simulator/zfs/guest-workload.ts';
+import { zfsOf } from '#simulator/zfs/pool-state.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Completion, Process, Program, ProgramRun } from '../../types.ts';

@@ -1,5 +1,5 @@
 /** Types for declaring zpool and zfs. Parsing, usage texts and completion are all derived from these declarations. */
-import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
+import type { OpenZfsVersion } from '#simulator/zfs/types.ts';
 import type { Process } from '../../types.ts';
 import type { OptionTable } from '../getopt.ts';
 

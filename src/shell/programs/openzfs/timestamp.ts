@@ -1,6 +1,6 @@
 /** `-T u` and `-T d`: the timestamp above each round of a listing. */
 
-import { clockText, epochMsOf, wallTime } from '../../../simulator/os/wall-clock.ts';
+import { clockText, epochMsOf, wallTime } from '#simulator/os/wall-clock.ts';
 import type { Process } from '../../types.ts';
 import type { Invocation } from './invocation.ts';
 

@@ -2,8 +2,8 @@
  * Delays commands during a scrub or resilver. A command that changes a pool returns only when its transaction group
  * (txg) has synced, and a running scan uses part of every txg.
  */
-import { importedPools, poolByGuid } from '../../../simulator/zfs/pool-state.ts';
-import type { Pool, Scan } from '../../../simulator/zfs/types.ts';
+import { importedPools, poolByGuid } from '#simulator/zfs/pool-state.ts';
+import type { Pool, Scan } from '#simulator/zfs/types.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 
 /** Minimum scan time per txg, unless the scan finishes first (`zfs_scrub_min_time_ms`, `zfs_resilver_min_time_ms`). */

@@ -1,8 +1,8 @@
 /** Formats property values as zfs and zpool do: human-readable or exact (`-p`). */
 
-import { epochMsOf, twoDigits, type WallTime, wallTime } from '../../../simulator/os/wall-clock.ts';
-import { nicebytes, nicenum } from '../../../simulator/zfs/texts/nicenum.ts';
-import type { PlainValue } from '../../../simulator/zfs/views/plain-value.ts';
+import { epochMsOf, twoDigits, type WallTime, wallTime } from '#simulator/os/wall-clock.ts';
+import { nicebytes, nicenum } from '#simulator/zfs/texts/nicenum.ts';
+import type { PlainValue } from '#simulator/zfs/views/plain-value.ts';
 import type { Process } from '../../types.ts';
 
 /** The largest unsigned 64-bit value means no limit. */

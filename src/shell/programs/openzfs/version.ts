@@ -1,4 +1,4 @@
-import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
+import type { OpenZfsVersion } from '#simulator/zfs/types.ts';
 import type { Process } from '../../types.ts';
 
 /** The release that each simulated OpenZFS version models, as numbered by Proxmox VE or upstream. */

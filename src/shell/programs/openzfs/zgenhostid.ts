@@ -1,6 +1,6 @@
 /** `zgenhostid`: creates /etc/hostid, which pools use to identify their host (OpenZFS 2.4). */
-import { contentOfBytes } from '../../../simulator/os/files/content.ts';
-import { setHostId } from '../../../simulator/zfs/host-id.ts';
+import { contentOfBytes } from '#simulator/os/files/content.ts';
+import { setHostId } from '#simulator/zfs/host-id.ts';
 import { statFile, writeFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
 import { syncProgram } from '../../sync-program.ts';

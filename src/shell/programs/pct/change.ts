@@ -1,15 +1,15 @@
 /** `pct set`, `unlock`, `destroy`. */
 
-import type { GuestConfig, GuestConfigFile } from '../../../simulator/guests/config-text.ts';
-import { guestDisks, parseDiskEntry } from '../../../simulator/guests/disks.ts';
-import { CT } from '../../../simulator/guests/kinds.ts';
-import { configLock } from '../../../simulator/guests/locks.ts';
-import { isInSnapshot } from '../../../simulator/guests/snapshots.ts';
-import { withUnused } from '../../../simulator/guests/vm-changes.ts';
-import { splitList } from '../../../simulator/settings/values.ts';
-import { freeVolume } from '../../../simulator/storage/allocate.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
-import { findVolume } from '../../../simulator/storage/volumes.ts';
+import type { GuestConfig, GuestConfigFile } from '#simulator/guests/config-text.ts';
+import { guestDisks, parseDiskEntry } from '#simulator/guests/disks.ts';
+import { CT } from '#simulator/guests/kinds.ts';
+import { configLock } from '#simulator/guests/locks.ts';
+import { isInSnapshot } from '#simulator/guests/snapshots.ts';
+import { withUnused } from '#simulator/guests/vm-changes.ts';
+import { splitList } from '#simulator/settings/values.ts';
+import { freeVolume } from '#simulator/storage/allocate.ts';
+import { storageRefusalText } from '#simulator/storage/texts.ts';
+import { findVolume } from '#simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';

@@ -1,18 +1,18 @@
 /** `pct clone`: creates a full or linked clone of a container. */
 
-import type { GuestConfig } from '../../../simulator/guests/config.ts';
-import { filesOfDisk } from '../../../simulator/guests/container-disk.ts';
-import { attachedDisks, formatDiskEntry, type GuestDisk } from '../../../simulator/guests/disks.ts';
-import { CT } from '../../../simulator/guests/kinds.ts';
-import { configLock } from '../../../simulator/guests/locks.ts';
-import { newMacAddress } from '../../../simulator/guests/network-card.ts';
-import { isNetworkCard } from '../../../simulator/settings/guest-options.ts';
-import { DNS_NAME } from '../../../simulator/settings/schemas.ts';
-import { isOn } from '../../../simulator/settings/values.ts';
-import { cloneBase } from '../../../simulator/storage/base-volume.ts';
-import { openDisk } from '../../../simulator/storage/open-disk.ts';
-import type { VolumeId } from '../../../simulator/storage/types.ts';
-import { storageOf } from '../../../simulator/storage/volume-id.ts';
+import type { GuestConfig } from '#simulator/guests/config.ts';
+import { filesOfDisk } from '#simulator/guests/container-disk.ts';
+import { attachedDisks, formatDiskEntry, type GuestDisk } from '#simulator/guests/disks.ts';
+import { CT } from '#simulator/guests/kinds.ts';
+import { configLock } from '#simulator/guests/locks.ts';
+import { newMacAddress } from '#simulator/guests/network-card.ts';
+import { isNetworkCard } from '#simulator/settings/guest-options.ts';
+import { DNS_NAME } from '#simulator/settings/schemas.ts';
+import { isOn } from '#simulator/settings/values.ts';
+import { cloneBase } from '#simulator/storage/base-volume.ts';
+import { openDisk } from '#simulator/storage/open-disk.ts';
+import type { VolumeId } from '#simulator/storage/types.ts';
+import { storageOf } from '#simulator/storage/volume-id.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { type CommandDeclaration, type Parameters, stringOption } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/errors.ts';

@@ -1,6 +1,6 @@
 /** `pct console`: a container's login terminal (`lxc-console`, `agetty`, `login`). */
-import { CT } from '../../../simulator/guests/kinds.ts';
-import { passwordMatches } from '../../../simulator/os/shadow.ts';
+import { CT } from '#simulator/guests/kinds.ts';
+import { passwordMatches } from '#simulator/os/shadow.ts';
 import { readFile } from '../../files.ts';
 import type { ProgramStateOf } from '../../program-state.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';

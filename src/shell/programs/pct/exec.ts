@@ -1,8 +1,8 @@
 /** `pct enter`, `exec`, `push`, `pull` and `fstrim`: commands that act inside a container. */
 
-import { CT } from '../../../simulator/guests/kinds.ts';
-import { configLock } from '../../../simulator/guests/locks.ts';
-import { bytesText } from '../../../simulator/os/format.ts';
+import { CT } from '#simulator/guests/kinds.ts';
+import { configLock } from '#simulator/guests/locks.ts';
+import { bytesText } from '#simulator/os/format.ts';
 import { changeMode, type PathContext, readFile, writeFile } from '../../files.ts';
 import { mountedImage } from '../../loop-devices.ts';
 import {

@@ -1,12 +1,12 @@
 /** `pct mount` and `unmount`: mount a container's file systems on its host. */
 
-import type { GuestConfig } from '../../../simulator/guests/config.ts';
-import { attachedDisks } from '../../../simulator/guests/disks.ts';
-import { CT } from '../../../simulator/guests/kinds.ts';
-import { configLock } from '../../../simulator/guests/locks.ts';
-import { bind, unbind } from '../../../simulator/os/files/binds.ts';
-import type { BindMount } from '../../../simulator/os/types.ts';
-import { optionProperties } from '../../../simulator/settings/guest-options.ts';
+import type { GuestConfig } from '#simulator/guests/config.ts';
+import { attachedDisks } from '#simulator/guests/disks.ts';
+import { CT } from '#simulator/guests/kinds.ts';
+import { configLock } from '#simulator/guests/locks.ts';
+import { bind, unbind } from '#simulator/os/files/binds.ts';
+import type { BindMount } from '#simulator/os/types.ts';
+import { optionProperties } from '#simulator/settings/guest-options.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';

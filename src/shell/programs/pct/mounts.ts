@@ -1,22 +1,22 @@
 /** Container mount points: additional volumes and bind-mounted host directories. */
 
-import type { GuestConfig } from '../../../simulator/guests/config.ts';
-import { interfacesText } from '../../../simulator/guests/container-files.ts';
+import type { GuestConfig } from '#simulator/guests/config.ts';
+import { interfacesText } from '#simulator/guests/container-files.ts';
 import {
   formatDiskEntry,
   type GuestDisk,
   guestDisks,
   parseDiskEntry,
   rootFirst,
-} from '../../../simulator/guests/disks.ts';
-import { parseVolumeRequest } from '../../../simulator/guests/vm-disks.ts';
-import { formatSize } from '../../../simulator/settings/values.ts';
-import { activateVolume } from '../../../simulator/storage/activate.ts';
-import { freeVolume } from '../../../simulator/storage/allocate.ts';
-import { usableStorage } from '../../../simulator/storage/config.ts';
-import type { VolumeId } from '../../../simulator/storage/types.ts';
-import { storageOf } from '../../../simulator/storage/volume-id.ts';
-import { findVolume } from '../../../simulator/storage/volumes.ts';
+} from '#simulator/guests/disks.ts';
+import { parseVolumeRequest } from '#simulator/guests/vm-disks.ts';
+import { formatSize } from '#simulator/settings/values.ts';
+import { activateVolume } from '#simulator/storage/activate.ts';
+import { freeVolume } from '#simulator/storage/allocate.ts';
+import { usableStorage } from '#simulator/storage/config.ts';
+import type { VolumeId } from '#simulator/storage/types.ts';
+import { storageOf } from '#simulator/storage/volume-id.ts';
+import { findVolume } from '#simulator/storage/volumes.ts';
 import { makeDirectory, readFile, writeFile } from '../../files.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { valueOrFail } from '../../pve-cli/storage-result.ts';

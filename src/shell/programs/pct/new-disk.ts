@@ -1,8 +1,8 @@
 /** Allocates container volumes and prints the corresponding output of `pct`. */
-import { imageTreeOn, makeContainerDisk, type NewDisk } from '../../../simulator/guests/container-disk.ts';
-import type { VolumeId } from '../../../simulator/storage/types.ts';
-import { findVolume } from '../../../simulator/storage/volumes.ts';
-import type { FilesToUnpack } from '../../../simulator/zfs/dataset/unpack.ts';
+import { imageTreeOn, makeContainerDisk, type NewDisk } from '#simulator/guests/container-disk.ts';
+import type { VolumeId } from '#simulator/storage/types.ts';
+import { findVolume } from '#simulator/storage/volumes.ts';
+import type { FilesToUnpack } from '#simulator/zfs/dataset/unpack.ts';
 import { mountedImage } from '../../loop-devices.ts';
 import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import type { Process } from '../../types.ts';

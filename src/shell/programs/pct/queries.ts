@@ -1,7 +1,7 @@
 /** The read-only subcommands of `pct`, including `list` and `df`. */
-import { attachedDisks } from '../../../simulator/guests/disks.ts';
-import { CT } from '../../../simulator/guests/kinds.ts';
-import { findVolume } from '../../../simulator/storage/volumes.ts';
+import { attachedDisks } from '#simulator/guests/disks.ts';
+import { CT } from '#simulator/guests/kinds.ts';
+import { findVolume } from '#simulator/storage/volumes.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError } from '../../pve-cli/errors.ts';
 import { syncProgram } from '../../sync-program.ts';

@@ -1,9 +1,9 @@
 /** `pct rescan`: reconciles container configurations with the volumes on the storages. */
-import type { GuestConfig } from '../../../simulator/guests/config.ts';
-import { attachedDisks, formatDiskEntry } from '../../../simulator/guests/disks.ts';
-import { CT } from '../../../simulator/guests/kinds.ts';
-import { formatSize } from '../../../simulator/settings/values.ts';
-import type { Volume } from '../../../simulator/storage/types.ts';
+import type { GuestConfig } from '#simulator/guests/config.ts';
+import { attachedDisks, formatDiskEntry } from '#simulator/guests/disks.ts';
+import { CT } from '#simulator/guests/kinds.ts';
+import { formatSize } from '#simulator/settings/values.ts';
+import type { Volume } from '#simulator/storage/types.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError } from '../../pve-cli/errors.ts';
 import { vmidArgument } from '../guest/guest-helpers.ts';

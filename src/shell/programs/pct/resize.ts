@@ -1,14 +1,14 @@
 /** `pct resize`: grows a container's disk and its file system. */
 
-import { imageTreeOn } from '../../../simulator/guests/container-disk.ts';
-import { formatDiskEntry, guestDisks } from '../../../simulator/guests/disks.ts';
-import { CT } from '../../../simulator/guests/kinds.ts';
-import { configLock } from '../../../simulator/guests/locks.ts';
-import { deviceKeys } from '../../../simulator/settings/guest-options.ts';
-import { formatSize, parseSize } from '../../../simulator/settings/values.ts';
-import { activateVolume } from '../../../simulator/storage/activate.ts';
-import { resizeVolume } from '../../../simulator/storage/allocate.ts';
-import type { Volume } from '../../../simulator/storage/types.ts';
+import { imageTreeOn } from '#simulator/guests/container-disk.ts';
+import { formatDiskEntry, guestDisks } from '#simulator/guests/disks.ts';
+import { CT } from '#simulator/guests/kinds.ts';
+import { configLock } from '#simulator/guests/locks.ts';
+import { deviceKeys } from '#simulator/settings/guest-options.ts';
+import { formatSize, parseSize } from '#simulator/settings/values.ts';
+import { activateVolume } from '#simulator/storage/activate.ts';
+import { resizeVolume } from '#simulator/storage/allocate.ts';
+import type { Volume } from '#simulator/storage/types.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { mountedImage } from '../../loop-devices.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';

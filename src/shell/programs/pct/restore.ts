@@ -1,14 +1,14 @@
 /** `pct restore`: restores a container from a backup. */
 
-import type { SavedVolume } from '../../../simulator/guests/backup.ts';
-import { archiveBytes } from '../../../simulator/guests/container-disk.ts';
-import { formatDiskEntry, guestDisks, parseDiskEntry } from '../../../simulator/guests/disks.ts';
-import { CT } from '../../../simulator/guests/kinds.ts';
-import { configLock } from '../../../simulator/guests/locks.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
-import { formatSize } from '../../../simulator/settings/values.ts';
-import { freeVolume } from '../../../simulator/storage/allocate.ts';
-import type { VolumeId } from '../../../simulator/storage/types.ts';
+import type { SavedVolume } from '#simulator/guests/backup.ts';
+import { archiveBytes } from '#simulator/guests/container-disk.ts';
+import { formatDiskEntry, guestDisks, parseDiskEntry } from '#simulator/guests/disks.ts';
+import { CT } from '#simulator/guests/kinds.ts';
+import { configLock } from '#simulator/guests/locks.ts';
+import { isWritable } from '#simulator/pmxcfs/cluster-status.ts';
+import { formatSize } from '#simulator/settings/values.ts';
+import { freeVolume } from '#simulator/storage/allocate.ts';
+import type { VolumeId } from '#simulator/storage/types.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { fail, failParameter, PveError } from '../../pve-cli/errors.ts';

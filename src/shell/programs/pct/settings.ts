@@ -1,9 +1,9 @@
 /** Options of `pct create` and `pct set`: the keys of pct.conf(5). */
 
-import { newMacAddress } from '../../../simulator/guests/network-card.ts';
-import { CONTAINER_CARD } from '../../../simulator/settings/guest-devices.ts';
-import { isNetworkCard } from '../../../simulator/settings/guest-options.ts';
-import { formatProperties, readProperties } from '../../../simulator/settings/property-string.ts';
+import { newMacAddress } from '#simulator/guests/network-card.ts';
+import { CONTAINER_CARD } from '#simulator/settings/guest-devices.ts';
+import { isNetworkCard } from '#simulator/settings/guest-options.ts';
+import { formatProperties, readProperties } from '#simulator/settings/property-string.ts';
 import type { OptionDeclaration } from '../../pve-cli/declaration.ts';
 import type { Process } from '../../types.ts';
 import { type Additions, settingDeclarations } from '../guest/settings.ts';

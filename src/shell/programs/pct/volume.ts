@@ -1,18 +1,18 @@
 /** `pct move-volume` and `fsck`, which act on a single container volume. */
 
-import type { GuestConfig } from '../../../simulator/guests/config-text.ts';
-import { archiveBytes, filesOfDisk, imageTreeOn } from '../../../simulator/guests/container-disk.ts';
-import { formatDiskEntry, type GuestDisk, guestDisks } from '../../../simulator/guests/disks.ts';
-import { CT } from '../../../simulator/guests/kinds.ts';
-import { configLock } from '../../../simulator/guests/locks.ts';
-import { isInSnapshot } from '../../../simulator/guests/snapshots.ts';
-import { withUnused } from '../../../simulator/guests/vm-changes.ts';
-import { deviceKeys } from '../../../simulator/settings/guest-options.ts';
-import { activateVolume } from '../../../simulator/storage/activate.ts';
-import { freeVolume } from '../../../simulator/storage/allocate.ts';
-import { SSH_BYTES_PER_SECOND } from '../../../simulator/storage/speeds.ts';
-import type { VolumeId } from '../../../simulator/storage/types.ts';
-import { storageOf } from '../../../simulator/storage/volume-id.ts';
+import type { GuestConfig } from '#simulator/guests/config-text.ts';
+import { archiveBytes, filesOfDisk, imageTreeOn } from '#simulator/guests/container-disk.ts';
+import { formatDiskEntry, type GuestDisk, guestDisks } from '#simulator/guests/disks.ts';
+import { CT } from '#simulator/guests/kinds.ts';
+import { configLock } from '#simulator/guests/locks.ts';
+import { isInSnapshot } from '#simulator/guests/snapshots.ts';
+import { withUnused } from '#simulator/guests/vm-changes.ts';
+import { deviceKeys } from '#simulator/settings/guest-options.ts';
+import { activateVolume } from '#simulator/storage/activate.ts';
+import { freeVolume } from '#simulator/storage/allocate.ts';
+import { SSH_BYTES_PER_SECOND } from '#simulator/storage/speeds.ts';
+import type { VolumeId } from '#simulator/storage/types.ts';
+import { storageOf } from '#simulator/storage/volume-id.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { type CommandDeclaration, type Parameters, stringOption } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';

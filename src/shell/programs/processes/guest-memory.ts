@@ -1,8 +1,8 @@
 /** Memory and swap figures as seen inside a container or VM. */
-import type { World } from '../../../simulator/cluster.ts';
-import { guestConfig, guestMemoryBytes } from '../../../simulator/guests/config.ts';
-import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
-import { guestUsage } from '../../../simulator/guests/usage.ts';
+import type { World } from '#simulator/cluster.ts';
+import { guestConfig, guestMemoryBytes } from '#simulator/guests/config.ts';
+import { runningGuest } from '#simulator/guests/lifecycle.ts';
+import { guestUsage } from '#simulator/guests/usage.ts';
 import type { ContainerView } from '../../types.ts';
 import type { MemoryView } from './memory.ts';
 

@@ -1,5 +1,5 @@
 /** `/proc/meminfo`, limited to the values that `memory.ts` models. */
-import type { World } from '../../../simulator/cluster.ts';
+import type { World } from '#simulator/cluster.ts';
 import { swapOf } from '../../block-devices/swap.ts';
 import { memoryOf, swapUsage } from './memory.ts';
 

@@ -2,12 +2,12 @@
  * Estimates a host's memory use by services, guests and the ZFS read cache (ARC). As in `unit-usage.ts`, the figures
  * come from a model.
  */
-import type { World } from '../../../simulator/cluster.ts';
-import { guestConfig } from '../../../simulator/guests/config.ts';
-import { guestUsage } from '../../../simulator/guests/usage.ts';
-import { type ArcView, arcView } from '../../../simulator/zfs/arc.ts';
-import { hostMemory } from '../../../simulator/zfs/arc-limits.ts';
-import { zfsOf } from '../../../simulator/zfs/pool-state.ts';
+import type { World } from '#simulator/cluster.ts';
+import { guestConfig } from '#simulator/guests/config.ts';
+import { guestUsage } from '#simulator/guests/usage.ts';
+import { type ArcView, arcView } from '#simulator/zfs/arc.ts';
+import { hostMemory } from '#simulator/zfs/arc-limits.ts';
+import { zfsOf } from '#simulator/zfs/pool-state.ts';
 import { swapOf } from '../../block-devices/swap.ts';
 import { unitUsage } from '../systemd/unit-usage.ts';
 

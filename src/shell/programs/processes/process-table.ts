@@ -1,13 +1,13 @@
 /** A host's process table: init, services and their workers, login shells, background jobs, tasks and VMs. */
 
-import { residentVms } from '../../../simulator/guests/host-memory.ts';
-import { locksOf } from '../../../simulator/os/locks.ts';
-import type { UnitState } from '../../../simulator/os/types.ts';
-import { unitDefinition } from '../../../simulator/os/unit-table.ts';
-import { unitState } from '../../../simulator/os/units.ts';
-import { runningPmxcfs } from '../../../simulator/pmxcfs/cluster-status.ts';
-import { sshProcessesOf } from '../../../simulator/replication/run-state.ts';
-import { parseUpid } from '../../../simulator/tasks/upid.ts';
+import { residentVms } from '#simulator/guests/host-memory.ts';
+import { locksOf } from '#simulator/os/locks.ts';
+import type { UnitState } from '#simulator/os/types.ts';
+import { unitDefinition } from '#simulator/os/unit-table.ts';
+import { unitState } from '#simulator/os/units.ts';
+import { runningPmxcfs } from '#simulator/pmxcfs/cluster-status.ts';
+import { sshProcessesOf } from '#simulator/replication/run-state.ts';
+import { parseUpid } from '#simulator/tasks/upid.ts';
 import { isRequestSession } from '../../requests.ts';
 import type { Process } from '../../types.ts';
 import { processName, unitFacts } from '../systemd/unit-facts.ts';

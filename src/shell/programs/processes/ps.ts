@@ -1,7 +1,7 @@
 /** `ps`: lists a host's processes in the common formats (default, `-ef`, `aux`). */
-import { allocatePid } from '../../../simulator/os/units.ts';
-import { twoDigits } from '../../../simulator/os/wall-clock.ts';
-import { hostMemory } from '../../../simulator/zfs/arc-limits.ts';
+import { allocatePid } from '#simulator/os/units.ts';
+import { twoDigits } from '#simulator/os/wall-clock.ts';
+import { hostMemory } from '#simulator/zfs/arc-limits.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';

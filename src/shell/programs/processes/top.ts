@@ -1,6 +1,6 @@
 /** `top`: a periodically refreshed list of the busiest processes, until `q` is pressed (procps-ng 4.0). */
 
-import { hostMemory } from '../../../simulator/zfs/arc-limits.ts';
+import { hostMemory } from '#simulator/zfs/arc-limits.ts';
 import { processorLoad } from '../../api/nodes.ts';
 import { Interrupted } from '../../interrupted.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';

@@ -1,6 +1,6 @@
 /** `watch`: runs a command repeatedly, clearing the screen each time. */
 
-import { asctimeText, wallTime } from '../../../simulator/os/wall-clock.ts';
+import { asctimeText, wallTime } from '#simulator/os/wall-clock.ts';
 import { Interrupted, withSharedInterrupt } from '../../interrupted.ts';
 import { ignoredNote } from '../../not-simulated.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';

@@ -1,8 +1,8 @@
 /** `pveam download`: the `wget` progress output and checksum verification (upstream `download_file_from_url`). */
 
-import { randomContent } from '../../../simulator/os/files/content.ts';
-import { storeFile } from '../../../simulator/storage/directory/files.ts';
-import { basePath, DIRECTORIES } from '../../../simulator/storage/directory/volumes.ts';
+import { randomContent } from '#simulator/os/files/content.ts';
+import { storeFile } from '#simulator/storage/directory/files.ts';
+import { basePath, DIRECTORIES } from '#simulator/storage/directory/volumes.ts';
 import { readFile } from '../../files.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { fail, failParameter } from '../../pve-cli/errors.ts';

@@ -1,8 +1,8 @@
 /** `pveam`: manages container templates. */
 
-import { freeVolume } from '../../../simulator/storage/allocate.ts';
-import { storagesOf } from '../../../simulator/storage/config.ts';
-import { findVolume, volumesOf } from '../../../simulator/storage/volumes.ts';
+import { freeVolume } from '#simulator/storage/allocate.ts';
+import { storagesOf } from '#simulator/storage/config.ts';
+import { findVolume, volumesOf } from '#simulator/storage/volumes.ts';
 import { NotSimulated, partialNote } from '../../not-simulated.ts';
 import { type CommandDeclaration, enumValidator } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';

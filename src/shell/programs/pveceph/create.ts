@@ -1,9 +1,9 @@
 /** `pveceph init`, `mon create`, `osd create`. */
-import { cephClusterOf, cephConfigText } from '../../../simulator/ceph/config.ts';
-import { createOsd, initCeph } from '../../../simulator/ceph/create.ts';
-import { createMonitor } from '../../../simulator/ceph/daemons.ts';
-import { findDisk } from '../../../simulator/hardware/disks.ts';
-import { isWritable, lockErrorText } from '../../../simulator/pmxcfs/cluster-status.ts';
+import { cephClusterOf, cephConfigText } from '#simulator/ceph/config.ts';
+import { createOsd, initCeph } from '#simulator/ceph/create.ts';
+import { createMonitor } from '#simulator/ceph/daemons.ts';
+import { findDisk } from '#simulator/hardware/disks.ts';
+import { isWritable, lockErrorText } from '#simulator/pmxcfs/cluster-status.ts';
 import { isBusy } from '../../block-devices/busy.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';

@@ -1,7 +1,7 @@
 /** `pveceph mon destroy`, `mgr destroy` and `mds destroy`. */
-import { removeManager, removeMetadataServer, removeMonitor } from '../../../simulator/ceph/daemons.ts';
-import type { CephCluster } from '../../../simulator/ceph/types.ts';
-import { isWritable, lockErrorText } from '../../../simulator/pmxcfs/cluster-status.ts';
+import { removeManager, removeMetadataServer, removeMonitor } from '#simulator/ceph/daemons.ts';
+import type { CephCluster } from '#simulator/ceph/types.ts';
+import { isWritable, lockErrorText } from '#simulator/pmxcfs/cluster-status.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';

@@ -1,6 +1,6 @@
 /** `pveceph mds create` and `mgr create`: metadata servers and managers. */
 
-import { createManager, createMetadataServer } from '../../../simulator/ceph/daemons.ts';
+import { createManager, createMetadataServer } from '#simulator/ceph/daemons.ts';
 import type { CommandDeclaration, OptionDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';

@@ -1,9 +1,9 @@
 /** `pveceph fs destroy`. */
-import { offlineFileSystems } from '../../../simulator/ceph/file-system.ts';
-import { removeFileSystem, removePool } from '../../../simulator/ceph/settings.ts';
-import type { CephCluster } from '../../../simulator/ceph/types.ts';
-import { storagesOf } from '../../../simulator/storage/config.ts';
-import type { Storage } from '../../../simulator/storage/types.ts';
+import { offlineFileSystems } from '#simulator/ceph/file-system.ts';
+import { removeFileSystem, removePool } from '#simulator/ceph/settings.ts';
+import type { CephCluster } from '#simulator/ceph/types.ts';
+import { storagesOf } from '#simulator/storage/config.ts';
+import type { Storage } from '#simulator/storage/types.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';

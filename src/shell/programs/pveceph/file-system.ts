@@ -1,9 +1,9 @@
 /** `pveceph fs create`: creates a CephFS with its data and metadata pools. */
 
-import { createFileSystem, createPool } from '../../../simulator/ceph/create.ts';
-import { reachableHosts } from '../../../simulator/ceph/reach.ts';
-import type { CephCluster } from '../../../simulator/ceph/types.ts';
-import { storagesOf } from '../../../simulator/storage/config.ts';
+import { createFileSystem, createPool } from '#simulator/ceph/create.ts';
+import { reachableHosts } from '#simulator/ceph/reach.ts';
+import type { CephCluster } from '#simulator/ceph/types.ts';
+import { storagesOf } from '#simulator/storage/config.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';

@@ -1,6 +1,6 @@
 /** `pveceph install`: configures a Ceph repository and installs the packages from it. The nodes have no subscription. */
 
-import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
+import { isPveAtLeast } from '#simulator/os/version-order.ts';
 import { writeFile } from '../../files.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { type CommandDeclaration, enumValidator } from '../../pve-cli/declaration.ts';

@@ -1,8 +1,8 @@
 /** `pveceph osd destroy`. */
-import { removeOsd } from '../../../simulator/ceph/osd-changes.ts';
-import { osdUnit } from '../../../simulator/ceph/osd-units.ts';
-import { stopUnit } from '../../../simulator/os/units.ts';
-import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
+import { removeOsd } from '#simulator/ceph/osd-changes.ts';
+import { osdUnit } from '#simulator/ceph/osd-units.ts';
+import { stopUnit } from '#simulator/os/units.ts';
+import { isPveAtLeast } from '#simulator/os/version-order.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';

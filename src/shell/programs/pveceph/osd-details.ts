@@ -1,13 +1,13 @@
 /** `pveceph osd details`. */
-import { cephConfigText } from '../../../simulator/ceph/config.ts';
-import { osdUnit } from '../../../simulator/ceph/osd-units.ts';
-import type { CephCluster, Osd } from '../../../simulator/ceph/types.ts';
-import { findDisk } from '../../../simulator/hardware/disks.ts';
-import { groupOn } from '../../../simulator/os/disks/logical-volumes.ts';
-import { charactersFrom } from '../../../simulator/os/stable-ids.ts';
-import { unitState } from '../../../simulator/os/units.ts';
-import { clockText, dateText, offsetText, wallTime } from '../../../simulator/os/wall-clock.ts';
-import { addressIn } from '../../../simulator/replication/traffic.ts';
+import { cephConfigText } from '#simulator/ceph/config.ts';
+import { osdUnit } from '#simulator/ceph/osd-units.ts';
+import type { CephCluster, Osd } from '#simulator/ceph/types.ts';
+import { findDisk } from '#simulator/hardware/disks.ts';
+import { groupOn } from '#simulator/os/disks/logical-volumes.ts';
+import { charactersFrom } from '#simulator/os/stable-ids.ts';
+import { unitState } from '#simulator/os/units.ts';
+import { clockText, dateText, offsetText, wallTime } from '#simulator/os/wall-clock.ts';
+import { addressIn } from '#simulator/replication/traffic.ts';
 import type { ApiObject } from '../../api/schema.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';

@@ -1,8 +1,8 @@
 /** `pveceph pool set` and `pool destroy`. */
 
-import { removePool } from '../../../simulator/ceph/settings.ts';
-import type { CephCluster, Pool } from '../../../simulator/ceph/types.ts';
-import { storagesOf } from '../../../simulator/storage/config.ts';
+import { removePool } from '#simulator/ceph/settings.ts';
+import type { CephCluster, Pool } from '#simulator/ceph/types.ts';
+import { storagesOf } from '#simulator/storage/config.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, PveError } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';

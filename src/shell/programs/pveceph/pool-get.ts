@@ -1,7 +1,7 @@
 /** `pveceph pool get`. */
-import { optimalPgCount } from '../../../simulator/ceph/autoscale.ts';
-import { availableBytes, usedBytes } from '../../../simulator/ceph/space.ts';
-import type { CephCluster, Pool } from '../../../simulator/ceph/types.ts';
+import { optimalPgCount } from '#simulator/ceph/autoscale.ts';
+import { availableBytes, usedBytes } from '#simulator/ceph/space.ts';
+import type { CephCluster, Pool } from '#simulator/ceph/types.ts';
 import type { ApiObject } from '../../api/schema.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError } from '../../pve-cli/errors.ts';

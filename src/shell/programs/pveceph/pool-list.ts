@@ -1,7 +1,7 @@
 /** `pveceph pool ls`. */
-import { minPgCount, optimalPgCount } from '../../../simulator/ceph/autoscale.ts';
-import { availableBytes, usedBytes } from '../../../simulator/ceph/space.ts';
-import type { CephCluster, Pool } from '../../../simulator/ceph/types.ts';
+import { minPgCount, optimalPgCount } from '#simulator/ceph/autoscale.ts';
+import { availableBytes, usedBytes } from '#simulator/ceph/space.ts';
+import type { CephCluster, Pool } from '#simulator/ceph/types.ts';
 import {
   type ApiObject,
   bytes,

@@ -1,9 +1,9 @@
 /** `pveceph pool create`. */
 
-import { createPool } from '../../../simulator/ceph/create.ts';
-import { changePool } from '../../../simulator/ceph/settings.ts';
-import type { PoolSettings } from '../../../simulator/ceph/types.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
+import { createPool } from '#simulator/ceph/create.ts';
+import { changePool } from '#simulator/ceph/settings.ts';
+import type { PoolSettings } from '#simulator/ceph/types.ts';
+import { isWritable } from '#simulator/pmxcfs/cluster-status.ts';
 import {
   type CommandDeclaration,
   enumValidator,

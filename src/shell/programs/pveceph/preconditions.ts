@@ -1,6 +1,6 @@
 /** Precondition checks and options shared by the `pveceph` commands. */
-import { cephClusterOf } from '../../../simulator/ceph/config.ts';
-import type { CephCluster } from '../../../simulator/ceph/types.ts';
+import { cephClusterOf } from '#simulator/ceph/config.ts';
+import type { CephCluster } from '#simulator/ceph/types.ts';
 import type { ParameterDeclaration } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Process, Resume, Wait } from '../../types.ts';

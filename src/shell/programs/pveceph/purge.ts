@@ -2,7 +2,7 @@
  * `pveceph purge`: lists the steps required before Ceph can be purged from this node. The purge itself is not
  * simulated.
  */
-import type { CephCluster } from '../../../simulator/ceph/types.ts';
+import type { CephCluster } from '#simulator/ceph/types.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';

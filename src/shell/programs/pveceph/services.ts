@@ -1,6 +1,6 @@
 /** `pveceph start` and `pveceph stop`: the services of Ceph on this node. */
-import { isOsdUnit } from '../../../simulator/ceph/osd-units.ts';
-import { startUnit, stopUnit } from '../../../simulator/os/units.ts';
+import { isOsdUnit } from '#simulator/ceph/osd-units.ts';
+import { startUnit, stopUnit } from '#simulator/os/units.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';

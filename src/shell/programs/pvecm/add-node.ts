@@ -1,6 +1,6 @@
 /** The cluster's side of a join: adds the new node to corosync.conf. */
 
-import type { ConfiguredNode } from '../../../simulator/quorum/config-types.ts';
+import type { ConfiguredNode } from '#simulator/quorum/config-types.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Resume, ShellContext, Wait } from '../../types.ts';
 import { type Links, nodesOf, withNode } from './cluster-config.ts';

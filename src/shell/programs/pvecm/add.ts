@@ -1,12 +1,12 @@
 /** `pvecm add`: joins this node to an existing cluster. */
-import { isUnitActive, startUnit, stopUnit } from '../../../simulator/os/units.ts';
-import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
-import { nodeCertificate } from '../../../simulator/pmxcfs/certificates.ts';
-import { isMounted, isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
-import { LOCAL_COROSYNC_CONF } from '../../../simulator/pmxcfs/corosync-conf.ts';
-import { discardDatabase } from '../../../simulator/pmxcfs/daemon.ts';
-import { hostAddress } from '../../../simulator/pmxcfs/host-address.ts';
-import { isBelowMountPoint } from '../../../simulator/pmxcfs/paths.ts';
+import { isUnitActive, startUnit, stopUnit } from '#simulator/os/units.ts';
+import { isPveAtLeast } from '#simulator/os/version-order.ts';
+import { nodeCertificate } from '#simulator/pmxcfs/certificates.ts';
+import { isMounted, isWritable } from '#simulator/pmxcfs/cluster-status.ts';
+import { LOCAL_COROSYNC_CONF } from '#simulator/pmxcfs/corosync-conf.ts';
+import { discardDatabase } from '#simulator/pmxcfs/daemon.ts';
+import { hostAddress } from '#simulator/pmxcfs/host-address.ts';
+import { isBelowMountPoint } from '#simulator/pmxcfs/paths.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, PveError } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';

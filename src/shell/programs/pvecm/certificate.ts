@@ -1,5 +1,5 @@
-import type { World } from '../../../simulator/cluster.ts';
-import { FNV_OFFSET, fnv1a } from '../../../simulator/kernel/fnv1a.ts';
+import type { World } from '#simulator/cluster.ts';
+import { FNV_OFFSET, fnv1a } from '#simulator/kernel/fnv1a.ts';
 
 /** A salted FNV-1a hash, sufficient to give every host a distinct, stable fingerprint. */
 function hash(text: string, salt: number): number {

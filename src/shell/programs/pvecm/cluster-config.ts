@@ -1,5 +1,5 @@
 /** Edits that pvecm makes to corosync.conf. Each increments config_version. */
-import type { ConfiguredNode } from '../../../simulator/quorum/config-types.ts';
+import type { ConfiguredNode } from '#simulator/quorum/config-types.ts';
 import {
   type ConfSection,
   emptySection,

@@ -1,15 +1,15 @@
 /** The files that pvecm reads and writes, inside and outside /etc/pve. */
 
-import { localText } from '../../../simulator/os/files/config-files.ts';
-import { placeFile } from '../../../simulator/os/files/local-space.ts';
-import { parentOf } from '../../../simulator/os/files/paths.ts';
-import { makeDirectories } from '../../../simulator/os/files/put-file.ts';
-import { SSHD_CONFIG } from '../../../simulator/os/network/sshd.ts';
-import { allocatePid, restartUnit } from '../../../simulator/os/units.ts';
-import { writeClusterLog } from '../../../simulator/pmxcfs/cluster-log.ts';
-import { isWritable, writeErrorText } from '../../../simulator/pmxcfs/cluster-status.ts';
-import { clusterFileSystem } from '../../../simulator/pmxcfs/filesystem.ts';
-import { authkeyText } from '../../../simulator/quorum/config-check.ts';
+import { localText } from '#simulator/os/files/config-files.ts';
+import { placeFile } from '#simulator/os/files/local-space.ts';
+import { parentOf } from '#simulator/os/files/paths.ts';
+import { makeDirectories } from '#simulator/os/files/put-file.ts';
+import { SSHD_CONFIG } from '#simulator/os/network/sshd.ts';
+import { allocatePid, restartUnit } from '#simulator/os/units.ts';
+import { writeClusterLog } from '#simulator/pmxcfs/cluster-log.ts';
+import { isWritable, writeErrorText } from '#simulator/pmxcfs/cluster-status.ts';
+import { clusterFileSystem } from '#simulator/pmxcfs/filesystem.ts';
+import { authkeyText } from '#simulator/quorum/config-check.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Resume, ShellContext, Wait } from '../../types.ts';

@@ -1,6 +1,6 @@
 /** The cluster-wide lock under which pvecm changes corosync.conf (`cfs_lock` in PVE/Cluster.pm). */
-import { lockErrorText } from '../../../simulator/pmxcfs/cluster-status.ts';
-import { acquireLock, releaseLock } from '../../../simulator/pmxcfs/locks.ts';
+import { lockErrorText } from '#simulator/pmxcfs/cluster-status.ts';
+import { acquireLock, releaseLock } from '#simulator/pmxcfs/locks.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Process, Resume, Wait } from '../../types.ts';

@@ -1,5 +1,5 @@
 /** A mutable tree of corosync.conf sections, serialised in the format of Proxmox VE. */
-import { type ConfigSection, formatSection } from '../../../simulator/quorum/config-text.ts';
+import { type ConfigSection, formatSection } from '#simulator/quorum/config-text.ts';
 import { fail } from '../../pve-cli/errors.ts';
 
 export interface ConfSection {

@@ -1,7 +1,7 @@
 /** `pvecm create`: creates a cluster with this node as its first member. */
-import { isUnitActive, restartUnit, startUnit, stopUnit } from '../../../simulator/os/units.ts';
-import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
-import { hostAddress } from '../../../simulator/pmxcfs/host-address.ts';
+import { isUnitActive, restartUnit, startUnit, stopUnit } from '#simulator/os/units.ts';
+import { isPveAtLeast } from '#simulator/os/version-order.ts';
+import { hostAddress } from '#simulator/pmxcfs/host-address.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';

@@ -1,9 +1,9 @@
 /** Commands of pvecm that other tools call, and the key generator. */
 
-import { normalise } from '../../../simulator/os/files/paths.ts';
-import { hostAddress } from '../../../simulator/pmxcfs/host-address.ts';
-import { isBelowMountPoint } from '../../../simulator/pmxcfs/paths.ts';
-import { addressIn, missingAddressText } from '../../../simulator/replication/traffic.ts';
+import { normalise } from '#simulator/os/files/paths.ts';
+import { hostAddress } from '#simulator/pmxcfs/host-address.ts';
+import { isBelowMountPoint } from '#simulator/pmxcfs/paths.ts';
+import { addressIn, missingAddressText } from '#simulator/replication/traffic.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';

@@ -1,9 +1,9 @@
 /** Preconditions for joining a cluster. */
 
-import { resolveName } from '../../../simulator/os/network/names.ts';
-import { isUnitActive } from '../../../simulator/os/units.ts';
-import { guestsOf } from '../../../simulator/pmxcfs/guests.ts';
-import { resolveOwnName } from '../../../simulator/pmxcfs/host-address.ts';
+import { resolveName } from '#simulator/os/network/names.ts';
+import { isUnitActive } from '#simulator/os/units.ts';
+import { guestsOf } from '#simulator/pmxcfs/guests.ts';
+import { resolveOwnName } from '#simulator/pmxcfs/host-address.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Process } from '../../types.ts';
 import type { Links } from './cluster-config.ts';

@@ -1,7 +1,7 @@
 /** The options `create` and `add` share: links, node id, votes. */
-import { parseIpv4 } from '../../../simulator/hardware/ipv4.ts';
-import { readProperties } from '../../../simulator/settings/property-string.ts';
-import { integer, propertyString, REQUIRED_TEXT } from '../../../simulator/settings/schemas.ts';
+import { parseIpv4 } from '#simulator/hardware/ipv4.ts';
+import { readProperties } from '#simulator/settings/property-string.ts';
+import { integer, propertyString, REQUIRED_TEXT } from '#simulator/settings/schemas.ts';
 import type { OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import type { Links } from './cluster-config.ts';
 

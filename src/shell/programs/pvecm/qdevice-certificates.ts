@@ -1,7 +1,7 @@
 /** Simulates the output and files of the QDevice certificate tools. The texts were recorded from version 3.0.3. */
 
-import { dropFile } from '../../../simulator/os/files/local-space.ts';
-import { CERTIFICATES, QDEVICE_STORE, QNETD_STORE } from '../../../simulator/quorum/qdevice-requirements.ts';
+import { dropFile } from '#simulator/os/files/local-space.ts';
+import { CERTIFICATES, QDEVICE_STORE, QNETD_STORE } from '#simulator/quorum/qdevice-requirements.ts';
 import type { ShellContext } from '../../types.ts';
 import { writeLocalFile } from './cluster-files.ts';
 

@@ -1,5 +1,5 @@
-import { stopUnit } from '../../../simulator/os/units.ts';
-import { quorumView } from '../../../simulator/quorum/views.ts';
+import { stopUnit } from '#simulator/os/units.ts';
+import { quorumView } from '#simulator/quorum/views.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';

@@ -1,10 +1,10 @@
 /** `pvecm qdevice setup`: distributes certificates and adds the QDevice to corosync.conf. */
-import { localText } from '../../../simulator/os/files/config-files.ts';
-import { startUnit } from '../../../simulator/os/units.ts';
-import { sshFailure } from '../../../simulator/pmxcfs/ssh-command.ts';
-import { CERTIFICATES, QNETD_STORE } from '../../../simulator/quorum/qdevice-requirements.ts';
-import { createQnetdStore } from '../../../simulator/quorum/qnetd-store.ts';
-import { quorumView } from '../../../simulator/quorum/views.ts';
+import { localText } from '#simulator/os/files/config-files.ts';
+import { startUnit } from '#simulator/os/units.ts';
+import { sshFailure } from '#simulator/pmxcfs/ssh-command.ts';
+import { CERTIFICATES, QNETD_STORE } from '#simulator/quorum/qdevice-requirements.ts';
+import { createQnetdStore } from '#simulator/quorum/qnetd-store.ts';
+import { quorumView } from '#simulator/quorum/views.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';

@@ -1,4 +1,4 @@
-import { enableUnit } from '../../../simulator/os/units.ts';
+import { enableUnit } from '#simulator/os/units.ts';
 import type { Process } from '../../types.ts';
 import { initScriptText } from '../systemd/init-scripts.ts';
 

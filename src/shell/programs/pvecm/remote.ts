@@ -1,11 +1,11 @@
 /** Connections from pvecm to other hosts, through the API or SSH. */
 
-import { resolveName } from '../../../simulator/os/network/names.ts';
-import { isSshListening } from '../../../simulator/os/network/sshd.ts';
-import { isUnitActive } from '../../../simulator/os/units.ts';
-import { logRefusedKeys } from '../../../simulator/pmxcfs/ssh-attempt.ts';
-import { sshCommand, sshFailure } from '../../../simulator/pmxcfs/ssh-command.ts';
-import { acceptsKey, offeredMethods } from '../../../simulator/pmxcfs/ssh-trust.ts';
+import { resolveName } from '#simulator/os/network/names.ts';
+import { isSshListening } from '#simulator/os/network/sshd.ts';
+import { isUnitActive } from '#simulator/os/units.ts';
+import { logRefusedKeys } from '#simulator/pmxcfs/ssh-attempt.ts';
+import { sshCommand, sshFailure } from '#simulator/pmxcfs/ssh-command.ts';
+import { acceptsKey, offeredMethods } from '#simulator/pmxcfs/ssh-trust.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Process } from '../../types.ts';
 import { checkReachability } from '../network/reach.ts';

@@ -1,14 +1,9 @@
 /** `ssh-copy-id`: installs a public key on another host. The QDevice setup begins with it. */
 
-import { localText } from '../../../simulator/os/files/config-files.ts';
-import { makeDirectories } from '../../../simulator/os/files/put-file.ts';
-import { logRefusedKeys, type SshRoute } from '../../../simulator/pmxcfs/ssh-attempt.ts';
-import {
-  AUTHORIZED_KEYS,
-  acceptsKey,
-  offeredMethods,
-  permitsRoot,
-} from '../../../simulator/pmxcfs/ssh-trust.ts';
+import { localText } from '#simulator/os/files/config-files.ts';
+import { makeDirectories } from '#simulator/os/files/put-file.ts';
+import { logRefusedKeys, type SshRoute } from '#simulator/pmxcfs/ssh-attempt.ts';
+import { AUTHORIZED_KEYS, acceptsKey, offeredMethods, permitsRoot } from '#simulator/pmxcfs/ssh-trust.ts';
 import { changeMode, writeFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process, Resume, Wait } from '../../types.ts';

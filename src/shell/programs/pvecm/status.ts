@@ -1,5 +1,5 @@
-import { ignoredCorosyncSettings } from '../../../simulator/quorum/config-keys.ts';
-import { parseConfigText } from '../../../simulator/quorum/config-text.ts';
+import { ignoredCorosyncSettings } from '#simulator/quorum/config-keys.ts';
+import { parseConfigText } from '#simulator/quorum/config-text.ts';
 import { printIgnored } from '../../ignored-settings.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, PveError } from '../../pve-cli/errors.ts';

@@ -1,6 +1,6 @@
-import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
-import { ensureBaseFiles } from '../../../simulator/pmxcfs/base-files.ts';
-import { isMounted, isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
+import { isPveAtLeast } from '#simulator/os/version-order.ts';
+import { ensureBaseFiles } from '#simulator/pmxcfs/base-files.ts';
+import { isMounted, isWritable } from '#simulator/pmxcfs/cluster-status.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';

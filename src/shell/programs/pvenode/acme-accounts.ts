@@ -1,6 +1,6 @@
 /** `pvenode acme account`: accounts with certificate authorities such as Let's Encrypt. */
-import { charactersFrom } from '../../../simulator/os/stable-ids.ts';
-import { splitList } from '../../../simulator/settings/values.ts';
+import { charactersFrom } from '#simulator/os/stable-ids.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, failParameter, PveError } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';

@@ -1,7 +1,7 @@
 /** Reads and writes ACME accounts and challenge plugins under `/etc/pve/priv/acme`. */
-import { readText } from '../../../simulator/ha/live/files.ts';
-import { commitFile, commitMove } from '../../../simulator/pmxcfs/replicate.ts';
-import { formatSections, readSections, type Section } from '../../../simulator/pmxcfs/section-config.ts';
+import { readText } from '#simulator/ha/live/files.ts';
+import { commitFile, commitMove } from '#simulator/pmxcfs/replicate.ts';
+import { formatSections, readSections, type Section } from '#simulator/pmxcfs/section-config.ts';
 import type { Process } from '../../types.ts';
 
 type HostContext = Pick<Process, 'ctx' | 'host'>;

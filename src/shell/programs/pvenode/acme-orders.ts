@@ -2,10 +2,10 @@
  * `pvenode acme cert`: orders ACME certificates. The authority must reach the node by name from the internet, which
  * is impossible for a simulated node, so every order fails at validation.
  */
-import { charactersFrom } from '../../../simulator/os/stable-ids.ts';
-import { readNodeConfig } from '../../../simulator/pmxcfs/node-config.ts';
-import { readProperties } from '../../../simulator/settings/property-string.ts';
-import { splitList } from '../../../simulator/settings/values.ts';
+import { charactersFrom } from '#simulator/os/stable-ids.ts';
+import { readNodeConfig } from '#simulator/pmxcfs/node-config.ts';
+import { readProperties } from '#simulator/settings/property-string.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';

@@ -1,7 +1,7 @@
 /** `pvenode acme plugin`: manages the challenge plugins that prove ownership of a domain. */
-import { utf8Bytes } from '../../../simulator/os/files/utf8.ts';
-import type { Section } from '../../../simulator/pmxcfs/section-config.ts';
-import { splitList } from '../../../simulator/settings/values.ts';
+import { utf8Bytes } from '#simulator/os/files/utf8.ts';
+import type { Section } from '#simulator/pmxcfs/section-config.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import { flag, optional, type Properties, text as textProperty } from '../../api/schema.ts';
 import { readFile } from '../../files.ts';
 import { underClusterLock } from '../../pve-cli/cluster-lock.ts';

@@ -1,13 +1,13 @@
 /** `pvenode startall`, `stopall` and `migrateall`: bulk tasks that run one subtask per guest. */
 
-import { CT, VM } from '../../../simulator/guests/kinds.ts';
-import { BACKUP_BUSY_MESSAGE, BACKUP_LOCK, removeBackupLocks } from '../../../simulator/guests/locks.ts';
-import { PROCESSORS } from '../../../simulator/hardware/processors.ts';
-import { isHeld } from '../../../simulator/os/locks.ts';
-import { hasQuorum } from '../../../simulator/pmxcfs/cluster-status.ts';
-import { datacenterConfig } from '../../../simulator/pmxcfs/datacenter.ts';
-import { isOn } from '../../../simulator/settings/values.ts';
-import { tasksOf } from '../../../simulator/tasks/tasks.ts';
+import { CT, VM } from '#simulator/guests/kinds.ts';
+import { BACKUP_BUSY_MESSAGE, BACKUP_LOCK, removeBackupLocks } from '#simulator/guests/locks.ts';
+import { PROCESSORS } from '#simulator/hardware/processors.ts';
+import { isHeld } from '#simulator/os/locks.ts';
+import { hasQuorum } from '#simulator/pmxcfs/cluster-status.ts';
+import { datacenterConfig } from '#simulator/pmxcfs/datacenter.ts';
+import { isOn } from '#simulator/settings/values.ts';
+import { tasksOf } from '#simulator/tasks/tasks.ts';
 import { clusterNodes, validateNodeName } from '../../pve-cli/cluster-nodes.ts';
 import { runConcurrently } from '../../pve-cli/concurrent.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';

@@ -1,9 +1,9 @@
 /** `pvenode config`. */
 
-import { formatNodeConfig, readNodeConfig } from '../../../simulator/pmxcfs/node-config.ts';
-import { MAC } from '../../../simulator/settings/guest-devices.ts';
-import { propertyString, REQUIRED_TEXT, TEXT } from '../../../simulator/settings/schemas.ts';
-import { splitList } from '../../../simulator/settings/values.ts';
+import { formatNodeConfig, readNodeConfig } from '#simulator/pmxcfs/node-config.ts';
+import { MAC } from '#simulator/settings/guest-devices.ts';
+import { propertyString, REQUIRED_TEXT, TEXT } from '#simulator/settings/schemas.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import {
   type CommandDeclaration,
   deleteOption,

@@ -1,8 +1,8 @@
 /** Selects the local guests that a bulk command acts on. */
-import { type GuestConfig, guestConfig } from '../../../simulator/guests/config.ts';
-import { CT, type GuestKind, VM } from '../../../simulator/guests/kinds.ts';
-import { type Startup, startupOf } from '../../../simulator/guests/startup.ts';
-import { isOn, splitList } from '../../../simulator/settings/values.ts';
+import { type GuestConfig, guestConfig } from '#simulator/guests/config.ts';
+import { CT, type GuestKind, VM } from '#simulator/guests/kinds.ts';
+import { type Startup, startupOf } from '#simulator/guests/startup.ts';
+import { isOn, splitList } from '#simulator/settings/values.ts';
 import { guestsOfNode } from '../../api/guests.ts';
 import type { Process } from '../../types.ts';
 import { isHaManaged } from '../guest/guest-helpers.ts';

@@ -1,8 +1,8 @@
 /** Writes a node's configuration and parses its `wakeonlan` option. */
-import { isWritable, writeErrorText } from '../../../simulator/pmxcfs/cluster-status.ts';
-import { formatNodeConfig, type NodeConfig, nodeConfigPath } from '../../../simulator/pmxcfs/node-config.ts';
-import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
-import { readProperties } from '../../../simulator/settings/property-string.ts';
+import { isWritable, writeErrorText } from '#simulator/pmxcfs/cluster-status.ts';
+import { formatNodeConfig, type NodeConfig, nodeConfigPath } from '#simulator/pmxcfs/node-config.ts';
+import { commitFile } from '#simulator/pmxcfs/replicate.ts';
+import { readProperties } from '#simulator/settings/property-string.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Process } from '../../types.ts';
 

@@ -1,7 +1,7 @@
 /** `pvenode wakeonlan`: powers on another node with a Wake-on-LAN packet. */
-import { powerOn } from '../../../simulator/hardware/power.ts';
-import { hasCarrier } from '../../../simulator/hardware/reachability.ts';
-import { readNodeConfig } from '../../../simulator/pmxcfs/node-config.ts';
+import { powerOn } from '#simulator/hardware/power.ts';
+import { hasCarrier } from '#simulator/hardware/reachability.ts';
+import { readNodeConfig } from '#simulator/pmxcfs/node-config.ts';
 import { clusterNodes, validateNodeName } from '../../pve-cli/cluster-nodes.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';

@@ -3,7 +3,7 @@
  * function with the same parameters.
  */
 
-import { splitList } from '../../../simulator/settings/values.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import type { FoundPath } from '../../api/find-path.ts';
 import {
   type CommandDeclaration,

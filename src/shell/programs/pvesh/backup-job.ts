@@ -1,6 +1,6 @@
 /** `pvesh create /cluster/backup`: adds a job to `jobs.cfg`. The simulator does not run it. */
-import { formatSections, readSections } from '../../../simulator/pmxcfs/section-config.ts';
-import { scheduleProblem } from '../../../simulator/replication/calendar.ts';
+import { formatSections, readSections } from '#simulator/pmxcfs/section-config.ts';
+import { scheduleProblem } from '#simulator/replication/calendar.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { readFile, writeFile } from '../../files.ts';
 import { expandNames, NotSimulated } from '../../not-simulated.ts';

@@ -1,8 +1,8 @@
 /** `pvesh set /cluster/options`: writes `datacenter.cfg`. */
-import { datacenterConfig } from '../../../simulator/pmxcfs/datacenter.ts';
-import { DATACENTER_OPTIONS } from '../../../simulator/settings/datacenter-options.ts';
-import { OFF, oneOf, propertyString } from '../../../simulator/settings/schemas.ts';
-import { splitList } from '../../../simulator/settings/values.ts';
+import { datacenterConfig } from '#simulator/pmxcfs/datacenter.ts';
+import { DATACENTER_OPTIONS } from '#simulator/settings/datacenter-options.ts';
+import { OFF, oneOf, propertyString } from '#simulator/settings/schemas.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { readFile, writeFile } from '../../files.ts';
 import { expandNames } from '../../not-simulated.ts';

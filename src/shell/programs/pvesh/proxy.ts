@@ -1,5 +1,5 @@
 /** Proxies a pvesh request over SSH to the node that its path names. */
-import { sshCommand } from '../../../simulator/pmxcfs/ssh-command.ts';
+import { sshCommand } from '#simulator/pmxcfs/ssh-command.ts';
 import type { FoundPath } from '../../api/find-path.ts';
 import { nodeOf } from '../../api/get.ts';
 import { nodesSeenBy } from '../../api/membership.ts';

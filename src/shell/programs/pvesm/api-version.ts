@@ -1,5 +1,5 @@
 /** `pvesm apiinfo`: prints the version of the storage plugin API. */
-import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
+import { isPveAtLeast } from '#simulator/os/version-order.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { syncProgram } from '../../sync-program.ts';
 

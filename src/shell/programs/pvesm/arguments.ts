@@ -1,8 +1,8 @@
 /** Argument declarations, output and precondition checks for commands that take a storage or volume. */
-import { activateStorage } from '../../../simulator/storage/activate.ts';
-import { isForNode, storagesOf, usableStorage } from '../../../simulator/storage/config.ts';
-import type { Storage, VolumeId } from '../../../simulator/storage/types.ts';
-import { findGuestDisk, volumesOf } from '../../../simulator/storage/volumes.ts';
+import { activateStorage } from '#simulator/storage/activate.ts';
+import { isForNode, storagesOf, usableStorage } from '#simulator/storage/config.ts';
+import type { Storage, VolumeId } from '#simulator/storage/types.ts';
+import { findGuestDisk, volumesOf } from '#simulator/storage/volumes.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import type { Process } from '../../types.ts';

@@ -1,18 +1,18 @@
 /** `pvesm add`, `set`, `remove`: the entries of storage.cfg. */
 
-import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
-import type { Section } from '../../../simulator/pmxcfs/section-config.ts';
-import { splitList } from '../../../simulator/settings/values.ts';
-import { STORAGE_CFG, storageSections, storageText } from '../../../simulator/storage/config.ts';
+import { commitFile } from '#simulator/pmxcfs/replicate.ts';
+import type { Section } from '#simulator/pmxcfs/section-config.ts';
+import { splitList } from '#simulator/settings/values.ts';
+import { STORAGE_CFG, storageSections, storageText } from '#simulator/storage/config.ts';
 import {
   formatStorages,
   type StorageProperties,
   storageOptions,
   unsupportedContent,
-} from '../../../simulator/storage/edit.ts';
-import { exportsAt } from '../../../simulator/storage/nfs/server.ts';
-import { mountpointOf } from '../../../simulator/zfs/dataset/effective.ts';
-import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
+} from '#simulator/storage/edit.ts';
+import { exportsAt } from '#simulator/storage/nfs/server.ts';
+import { mountpointOf } from '#simulator/zfs/dataset/effective.ts';
+import { poolByName, poolNameOf } from '#simulator/zfs/pool-state.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { underClusterLock } from '../../pve-cli/cluster-lock.ts';
 import {

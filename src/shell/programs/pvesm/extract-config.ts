@@ -1,7 +1,7 @@
 /** `pvesm extractconfig`: prints the guest configuration stored in a backup. */
-import { readBackup } from '../../../simulator/guests/backup.ts';
-import { formatGuestConfigFile } from '../../../simulator/guests/config-text.ts';
-import { findVolume } from '../../../simulator/storage/volumes.ts';
+import { readBackup } from '#simulator/guests/backup.ts';
+import { formatGuestConfigFile } from '#simulator/guests/config-text.ts';
+import { findVolume } from '#simulator/storage/volumes.ts';
 import { readFile } from '../../files.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';

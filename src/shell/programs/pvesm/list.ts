@@ -1,6 +1,6 @@
 /** `pvesm list`: the volumes on a storage. */
-import type { Volume } from '../../../simulator/storage/types.ts';
-import { listVolumes } from '../../../simulator/storage/volumes.ts';
+import type { Volume } from '#simulator/storage/types.ts';
+import { listVolumes } from '#simulator/storage/volumes.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError } from '../../pve-cli/errors.ts';
 import { valueOrFail } from '../../pve-cli/storage-result.ts';

@@ -1,9 +1,9 @@
 /** Options of `pvesm add` and `set`. Options of unsimulated storage types are only recognised by name. */
 
-import { DATACENTER_OPTIONS } from '../../../simulator/settings/datacenter-options.ts';
-import type { Schema } from '../../../simulator/settings/property-string.ts';
-import { PRUNE_BACKUPS } from '../../../simulator/settings/retention.ts';
-import { each, INTEGER, integer, oneOf, TEXT } from '../../../simulator/settings/schemas.ts';
+import { DATACENTER_OPTIONS } from '#simulator/settings/datacenter-options.ts';
+import type { Schema } from '#simulator/settings/property-string.ts';
+import { PRUNE_BACKUPS } from '#simulator/settings/retention.ts';
+import { each, INTEGER, integer, oneOf, TEXT } from '#simulator/settings/schemas.ts';
 import { validateNodeName } from '../../pve-cli/cluster-nodes.ts';
 import type { OptionDeclaration } from '../../pve-cli/declaration.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';

@@ -1,6 +1,6 @@
 /** `pvesm prune-backups`: removes old backups according to a retention policy. */
-import { freeVolume } from '../../../simulator/storage/allocate.ts';
-import { usableStorage } from '../../../simulator/storage/config.ts';
+import { freeVolume } from '#simulator/storage/allocate.ts';
+import { usableStorage } from '#simulator/storage/config.ts';
 import {
   type CommandDeclaration,
   enumValidator,

@@ -3,8 +3,8 @@
  * for a refused connection, an unreachable host or an unknown name.
  */
 
-import { resolveName } from '../../../simulator/os/network/names.ts';
-import { exportsAt } from '../../../simulator/storage/nfs/server.ts';
+import { resolveName } from '#simulator/os/network/names.ts';
+import { exportsAt } from '#simulator/storage/nfs/server.ts';
 import {
   type CommandDeclaration,
   type OptionDeclaration,

@@ -1,12 +1,12 @@
 /** `pvesm status`: the state and usage of each storage on this node. */
 
-import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
-import { splitList } from '../../../simulator/settings/values.ts';
-import { activateStorage } from '../../../simulator/storage/activate.ts';
-import { storagesOf } from '../../../simulator/storage/config.ts';
-import { isShared } from '../../../simulator/storage/plugins.ts';
-import { type StorageStatus, storageStatuses } from '../../../simulator/storage/status.ts';
-import { importStoragePools } from '../../../simulator/storage/zfspool/import.ts';
+import { isPveAtLeast } from '#simulator/os/version-order.ts';
+import { splitList } from '#simulator/settings/values.ts';
+import { activateStorage } from '#simulator/storage/activate.ts';
+import { storagesOf } from '#simulator/storage/config.ts';
+import { isShared } from '#simulator/storage/plugins.ts';
+import { type StorageStatus, storageStatuses } from '#simulator/storage/status.ts';
+import { importStoragePools } from '#simulator/storage/zfspool/import.ts';
 import { clusterNodes, validateNodeName } from '../../pve-cli/cluster-nodes.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';

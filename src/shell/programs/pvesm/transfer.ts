@@ -2,8 +2,8 @@
  * `pvesm export` and `import`: transfer a volume as a stream, as migrations do. On ZFS, the stream consists of
  * snapshots.
  */
-import type { Storage } from '../../../simulator/storage/types.ts';
-import { findVolume } from '../../../simulator/storage/volumes.ts';
+import type { Storage } from '#simulator/storage/types.ts';
+import { findVolume } from '#simulator/storage/volumes.ts';
 import { type CommandDeclaration, enumValidator, type OptionDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';

@@ -2,8 +2,8 @@
  * Storage types whose servers or pools do not exist in the simulation. Adding one fails as it would if they were
  * unreachable.
  */
-import { resolveName } from '../../../simulator/os/network/names.ts';
-import type { StorageProperties } from '../../../simulator/storage/edit.ts';
+import { resolveName } from '#simulator/os/network/names.ts';
+import type { StorageProperties } from '#simulator/storage/edit.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
 import { connectTo, webFailure } from '../network/connecting.ts';

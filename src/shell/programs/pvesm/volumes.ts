@@ -1,11 +1,11 @@
 /** `pvesm alloc`, `free`, `path`: single volumes. */
 
-import { guestUsingVolume } from '../../../simulator/guests/disks.ts';
-import { allocateVolume, freeVolume } from '../../../simulator/storage/allocate.ts';
-import { storagesOf } from '../../../simulator/storage/config.ts';
-import { pluginOf } from '../../../simulator/storage/plugins.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
-import type { Storage } from '../../../simulator/storage/types.ts';
+import { guestUsingVolume } from '#simulator/guests/disks.ts';
+import { allocateVolume, freeVolume } from '#simulator/storage/allocate.ts';
+import { storagesOf } from '#simulator/storage/config.ts';
+import { pluginOf } from '#simulator/storage/plugins.ts';
+import { storageRefusalText } from '#simulator/storage/texts.ts';
+import type { Storage } from '#simulator/storage/types.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { valueOrFail } from '../../pve-cli/storage-result.ts';

@@ -1,8 +1,8 @@
 /** Arguments, options and locking shared by the `pvesr` commands. */
-import { clusterGuests } from '../../../simulator/guests/config.ts';
-import { isWritable, lockErrorText } from '../../../simulator/pmxcfs/cluster-status.ts';
-import { scheduleProblem } from '../../../simulator/replication/calendar.ts';
-import { jobsOf } from '../../../simulator/replication/jobs.ts';
+import { clusterGuests } from '#simulator/guests/config.ts';
+import { isWritable, lockErrorText } from '#simulator/pmxcfs/cluster-status.ts';
+import { scheduleProblem } from '#simulator/replication/calendar.ts';
+import { jobsOf } from '#simulator/replication/jobs.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { enumValidator, type OptionDeclaration } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/errors.ts';

@@ -1,9 +1,9 @@
 /** `pvesr create-local-job`, `update`, `enable`, `disable`, `delete`. */
-import { findGuest } from '../../../simulator/guests/config.ts';
-import { findJob, jobsOf, writeJobs } from '../../../simulator/replication/jobs.ts';
-import type { ReplicationJob } from '../../../simulator/replication/types.ts';
-import { replicatedVolumes } from '../../../simulator/replication/volumes.ts';
-import { splitList } from '../../../simulator/settings/values.ts';
+import { findGuest } from '#simulator/guests/config.ts';
+import { findJob, jobsOf, writeJobs } from '#simulator/replication/jobs.ts';
+import type { ReplicationJob } from '#simulator/replication/types.ts';
+import { replicatedVolumes } from '#simulator/replication/volumes.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import { clusterNodes, validateNodeName } from '../../pve-cli/cluster-nodes.ts';
 import { type CommandDeclaration, deleteOption } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';

@@ -1,16 +1,10 @@
 /** `pvesr list`, `status`, `read`. */
-import {
-  clockText,
-  dateText,
-  epochMsOf,
-  epochSecondsOf,
-  wallTime,
-} from '../../../simulator/os/wall-clock.ts';
-import { isWritable, lockErrorText } from '../../../simulator/pmxcfs/cluster-status.ts';
-import { type LocalJob, listedJobs } from '../../../simulator/replication/due.ts';
-import { DEFAULT_SCHEDULE, jobsOf } from '../../../simulator/replication/jobs.ts';
-import { updateJobSources } from '../../../simulator/replication/scheduler.ts';
-import { targetId } from '../../../simulator/replication/state.ts';
+import { clockText, dateText, epochMsOf, epochSecondsOf, wallTime } from '#simulator/os/wall-clock.ts';
+import { isWritable, lockErrorText } from '#simulator/pmxcfs/cluster-status.ts';
+import { type LocalJob, listedJobs } from '#simulator/replication/due.ts';
+import { DEFAULT_SCHEDULE, jobsOf } from '#simulator/replication/jobs.ts';
+import { updateJobSources } from '#simulator/replication/scheduler.ts';
+import { targetId } from '#simulator/replication/state.ts';
 import { replicationJob } from '../../api/replication.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';

@@ -1,16 +1,16 @@
 /** `pvesr run`, `schedule-now` and the internal commands that nodes call on each other. */
 
-import { findGuest } from '../../../simulator/guests/config.ts';
-import { migrationLock } from '../../../simulator/guests/locks.ts';
-import { skippedFreezeLines } from '../../../simulator/guests/skipped-freeze.ts';
-import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
-import { localJobs, nextJob } from '../../../simulator/replication/due.ts';
-import { findJob } from '../../../simulator/replication/jobs.ts';
-import { startRun } from '../../../simulator/replication/run.ts';
-import { runOf } from '../../../simulator/replication/run-state.ts';
-import { planRound } from '../../../simulator/replication/scheduler.ts';
-import { saveState, stateOf } from '../../../simulator/replication/state.ts';
-import type { ReplicationJob } from '../../../simulator/replication/types.ts';
+import { findGuest } from '#simulator/guests/config.ts';
+import { migrationLock } from '#simulator/guests/locks.ts';
+import { skippedFreezeLines } from '#simulator/guests/skipped-freeze.ts';
+import { epochSecondsOf } from '#simulator/os/wall-clock.ts';
+import { localJobs, nextJob } from '#simulator/replication/due.ts';
+import { findJob } from '#simulator/replication/jobs.ts';
+import { startRun } from '#simulator/replication/run.ts';
+import { runOf } from '#simulator/replication/run-state.ts';
+import { planRound } from '#simulator/replication/scheduler.ts';
+import { saveState, stateOf } from '#simulator/replication/state.ts';
+import type { ReplicationJob } from '#simulator/replication/types.ts';
 import type { CommandDeclaration, OptionDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { awaitLock } from '../../pve-cli/file-lock.ts';

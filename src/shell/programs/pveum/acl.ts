@@ -1,6 +1,6 @@
 /** `pveum acl`: grants and revokes roles on paths. */
 
-import { splitList } from '../../../simulator/settings/values.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import { permissionRows } from '../../access/rows.ts';
 import * as schemas from '../../access/schemas.ts';
 import type { Permission, UserConfig } from '../../access/user-config.ts';

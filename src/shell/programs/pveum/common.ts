@@ -1,7 +1,7 @@
 /** Helpers shared by the `pveum` commands: access to user.cfg, name validation and argument declarations. */
 
-import type { World } from '../../../simulator/cluster.ts';
-import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
+import type { World } from '#simulator/cluster.ts';
+import { commitFile } from '#simulator/pmxcfs/replicate.ts';
 import { rolesOf, userConfigOf } from '../../access/rows.ts';
 import { formatUserConfig, USER_CFG, type UserConfig } from '../../access/user-config.ts';
 import type { ApiObject, ResponseSchema } from '../../api/schema.ts';

@@ -1,6 +1,6 @@
 /** `pveum group`, `pveum role` and `pveum realm`. */
 
-import { splitList } from '../../../simulator/settings/values.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import { realmRows } from '../../access/realms.ts';
 import { allPrivileges, specialRoles } from '../../access/roles.ts';
 import { groupRows, roleRows } from '../../access/rows.ts';

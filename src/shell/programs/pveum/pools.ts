@@ -1,6 +1,6 @@
 /** `pveum pool`: manages resource pools of guests and storages. */
 
-import { splitList } from '../../../simulator/settings/values.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import type { UserConfig } from '../../access/user-config.ts';
 import { poolListOptions, poolRows } from '../../api/resources.ts';
 import { pools as poolsSchema } from '../../api/schemas.ts';

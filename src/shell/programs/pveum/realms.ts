@@ -1,19 +1,11 @@
 /** `pveum realm`: manages authentication realms. */
 
-import { resolveName } from '../../../simulator/os/network/names.ts';
-import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
-import { formatSections, type Section } from '../../../simulator/pmxcfs/section-config.ts';
-import { readProperties, type Schema } from '../../../simulator/settings/property-string.ts';
-import {
-  each,
-  INTEGER,
-  integer,
-  OFF,
-  oneOf,
-  propertyString,
-  TEXT,
-} from '../../../simulator/settings/schemas.ts';
-import { splitList } from '../../../simulator/settings/values.ts';
+import { resolveName } from '#simulator/os/network/names.ts';
+import { commitFile } from '#simulator/pmxcfs/replicate.ts';
+import { formatSections, type Section } from '#simulator/pmxcfs/section-config.ts';
+import { readProperties, type Schema } from '#simulator/settings/property-string.ts';
+import { each, INTEGER, integer, OFF, oneOf, propertyString, TEXT } from '#simulator/settings/schemas.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import { removeBindPassword, setBindPassword } from '../../access/passwords.ts';
 import { isBuiltIn, REALMS_CFG, realmsOf } from '../../access/realms.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';

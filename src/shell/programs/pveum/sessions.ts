@@ -1,6 +1,6 @@
 /** `pveum ticket` and `pveum user tfa`: login tickets and two-factor authentication. */
 
-import { charactersFrom } from '../../../simulator/os/stable-ids.ts';
+import { charactersFrom } from '#simulator/os/stable-ids.ts';
 import { verifyPassword } from '../../access/passwords.ts';
 import { type CommandDeclaration, type OptionDeclaration, stringOption } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';

@@ -1,9 +1,9 @@
 /** `pveum user token`: manages API tokens. */
 
-import { randomGuid } from '../../../simulator/hardware/disks.ts';
-import { runningPmxcfs } from '../../../simulator/pmxcfs/cluster-status.ts';
-import { entryAt } from '../../../simulator/pmxcfs/database.ts';
-import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
+import { randomGuid } from '#simulator/hardware/disks.ts';
+import { runningPmxcfs } from '#simulator/pmxcfs/cluster-status.ts';
+import { entryAt } from '#simulator/pmxcfs/database.ts';
+import { commitFile } from '#simulator/pmxcfs/replicate.ts';
 import { allPrivilegesOf } from '../../access/permissions.ts';
 import type { Token } from '../../access/user-config.ts';
 import { flag, integer, optional, type Properties, text } from '../../api/schema.ts';

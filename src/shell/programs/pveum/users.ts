@@ -1,6 +1,6 @@
 /** `pveum user` and `pveum passwd`. */
 
-import { splitList } from '../../../simulator/settings/values.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import { removePassword, setPassword } from '../../access/passwords.ts';
 import { allPrivilegesOf, privilegesAt } from '../../access/permissions.ts';
 import { userRows } from '../../access/rows.ts';

@@ -1,8 +1,8 @@
 /** The guest agent's responses to `qm guest cmd`. */
-import { guestMemoryBytes } from '../../../simulator/guests/config.ts';
-import { guestCards } from '../../../simulator/guests/guest-addresses.ts';
-import { shutDownGuest } from '../../../simulator/guests/lifecycle.ts';
-import { kernelReleaseOf } from '../../../simulator/os/release.ts';
+import { guestMemoryBytes } from '#simulator/guests/config.ts';
+import { guestCards } from '#simulator/guests/guest-addresses.ts';
+import { shutDownGuest } from '#simulator/guests/lifecycle.ts';
+import { kernelReleaseOf } from '#simulator/os/release.ts';
 import { readFile } from '../../files.ts';
 import { prettyJson } from '../../pve-cli/perl-json.ts';
 import type { Process } from '../../types.ts';

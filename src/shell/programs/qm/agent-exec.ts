@@ -1,5 +1,5 @@
 /** `qm guest exec` and `exec-status`: programs that the agent starts in a VM. */
-import { allocatePid } from '../../../simulator/os/units.ts';
+import { allocatePid } from '#simulator/os/units.ts';
 import { makeDirectory, readFile, removeFile, writeFile } from '../../files.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
 import { fail, failParameter } from '../../pve-cli/errors.ts';

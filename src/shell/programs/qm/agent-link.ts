@@ -1,8 +1,8 @@
 /** The connection to a VM's guest agent, including its view of the VM's file system. */
-import { hasAgent } from '../../../simulator/guests/config-text.ts';
-import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
-import type { RunningGuest } from '../../../simulator/guests/types.ts';
-import { vmTree } from '../../../simulator/guests/vm-files.ts';
+import { hasAgent } from '#simulator/guests/config-text.ts';
+import { runningGuest } from '#simulator/guests/lifecycle.ts';
+import type { RunningGuest } from '#simulator/guests/types.ts';
+import { vmTree } from '#simulator/guests/vm-files.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { ContainerView, Process } from '../../types.ts';
 import { requireVm } from './vm-helpers.ts';

@@ -1,5 +1,5 @@
 /** `qm guest passwd`: the agent sets the password of a user in a VM. */
-import { shadowLine } from '../../../simulator/os/shadow.ts';
+import { shadowLine } from '#simulator/os/shadow.ts';
 import { readFile, writeFile } from '../../files.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
 import { fail, failParameter } from '../../pve-cli/errors.ts';

@@ -1,20 +1,20 @@
 /** `qm clone`: creates a full or linked clone of a VM. */
 
-import { cloudInitDrive } from '../../../simulator/guests/cloud-init.ts';
-import type { GuestConfig } from '../../../simulator/guests/config.ts';
-import { attachedDisks, formatDiskEntry, type GuestDisk } from '../../../simulator/guests/disks.ts';
-import { VM } from '../../../simulator/guests/kinds.ts';
-import { withNewIds } from '../../../simulator/guests/new-vm.ts';
-import { withNewMacAddress } from '../../../simulator/guests/vm-card.ts';
-import { makeVmDisk } from '../../../simulator/guests/vm-disks.ts';
-import { isNetworkCard } from '../../../simulator/settings/guest-options.ts';
-import { DNS_NAME } from '../../../simulator/settings/schemas.ts';
-import { isOn } from '../../../simulator/settings/values.ts';
-import { cloneBase } from '../../../simulator/storage/base-volume.ts';
-import { mirrorLagBytes, mirrorVolume } from '../../../simulator/storage/mirror-volume.ts';
-import { openDisk } from '../../../simulator/storage/open-disk.ts';
-import type { VolumeId } from '../../../simulator/storage/types.ts';
-import { storageOf } from '../../../simulator/storage/volume-id.ts';
+import { cloudInitDrive } from '#simulator/guests/cloud-init.ts';
+import type { GuestConfig } from '#simulator/guests/config.ts';
+import { attachedDisks, formatDiskEntry, type GuestDisk } from '#simulator/guests/disks.ts';
+import { VM } from '#simulator/guests/kinds.ts';
+import { withNewIds } from '#simulator/guests/new-vm.ts';
+import { withNewMacAddress } from '#simulator/guests/vm-card.ts';
+import { makeVmDisk } from '#simulator/guests/vm-disks.ts';
+import { isNetworkCard } from '#simulator/settings/guest-options.ts';
+import { DNS_NAME } from '#simulator/settings/schemas.ts';
+import { isOn } from '#simulator/settings/values.ts';
+import { cloneBase } from '#simulator/storage/base-volume.ts';
+import { mirrorLagBytes, mirrorVolume } from '#simulator/storage/mirror-volume.ts';
+import { openDisk } from '#simulator/storage/open-disk.ts';
+import type { VolumeId } from '#simulator/storage/types.ts';
+import { storageOf } from '#simulator/storage/volume-id.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { type CommandDeclaration, type Parameters, stringOption } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/errors.ts';

@@ -1,6 +1,6 @@
 /** The cloud-init options of a VM. */
-import type { GuestConfig } from '../../../simulator/guests/config.ts';
-import { hashOf } from '../../../simulator/os/shadow.ts';
+import type { GuestConfig } from '#simulator/guests/config.ts';
+import { hashOf } from '#simulator/os/shadow.ts';
 import { readFile } from '../../files.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Process } from '../../types.ts';

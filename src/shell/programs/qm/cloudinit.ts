@@ -1,9 +1,9 @@
 /** `qm cloudinit`: shows and regenerates a VM's cloud-init data. */
-import { cloudInitData, cloudInitDrive, cloudInitFormat } from '../../../simulator/guests/cloud-init.ts';
-import { GENERATING_ISO_MESSAGE, regenerateCloudInit } from '../../../simulator/guests/cloud-init-drive.ts';
-import { VM } from '../../../simulator/guests/kinds.ts';
-import { guestOption } from '../../../simulator/settings/guest-options.ts';
-import { splitList } from '../../../simulator/settings/values.ts';
+import { cloudInitData, cloudInitDrive, cloudInitFormat } from '#simulator/guests/cloud-init.ts';
+import { GENERATING_ISO_MESSAGE, regenerateCloudInit } from '#simulator/guests/cloud-init-drive.ts';
+import { VM } from '#simulator/guests/kinds.ts';
+import { guestOption } from '#simulator/settings/guest-options.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import { type CommandDeclaration, enumValidator } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { syncProgram } from '../../sync-program.ts';

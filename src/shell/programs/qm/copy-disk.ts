@@ -1,12 +1,12 @@
 /** Copies a disk to a new volume and prints the progress output of QEMU's tools. */
 
-import { mirrorError, mirrorLine } from '../../../simulator/migration/mirror-texts.ts';
-import { bytesPerSecond } from '../../../simulator/os/disks/block-devices.ts';
-import { bytesText } from '../../../simulator/os/format.ts';
-import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
-import { allocateVolume, freeVolume } from '../../../simulator/storage/allocate.ts';
-import { hasSpaceForMirror } from '../../../simulator/storage/mirror-volume.ts';
-import type { VolumeId } from '../../../simulator/storage/types.ts';
+import { mirrorError, mirrorLine } from '#simulator/migration/mirror-texts.ts';
+import { bytesPerSecond } from '#simulator/os/disks/block-devices.ts';
+import { bytesText } from '#simulator/os/format.ts';
+import { isPveAtLeast } from '#simulator/os/version-order.ts';
+import { allocateVolume, freeVolume } from '#simulator/storage/allocate.ts';
+import { hasSpaceForMirror } from '#simulator/storage/mirror-volume.ts';
+import type { VolumeId } from '#simulator/storage/types.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import type { Process, Resume, Wait } from '../../types.ts';

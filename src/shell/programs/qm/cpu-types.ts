@@ -1,6 +1,6 @@
 /** Checks the processor type in `--cpu`. */
 
-import { readProperties } from '../../../simulator/settings/property-string.ts';
+import { readProperties } from '#simulator/settings/property-string.ts';
 import { isListed } from '../../not-simulated.ts';
 
 /** Built-in types. Named models are listed by family, since each release adds variants. */

@@ -1,9 +1,9 @@
 /** `qm create`: creates a VM and its disks, and optionally starts it or adds it to HA. */
 
-import type { GuestConfig } from '../../../simulator/guests/config.ts';
-import { VM } from '../../../simulator/guests/kinds.ts';
-import { configLock } from '../../../simulator/guests/locks.ts';
-import { completeVm } from '../../../simulator/guests/new-vm.ts';
+import type { GuestConfig } from '#simulator/guests/config.ts';
+import { VM } from '#simulator/guests/kinds.ts';
+import { configLock } from '#simulator/guests/locks.ts';
+import { completeVm } from '#simulator/guests/new-vm.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { fail, PveError } from '../../pve-cli/errors.ts';

@@ -1,16 +1,16 @@
 /** `qm destroy`: deletes a VM and its volumes. */
 
-import type { GuestConfigFile } from '../../../simulator/guests/config-text.ts';
-import { guestDisks } from '../../../simulator/guests/disks.ts';
-import { VM } from '../../../simulator/guests/kinds.ts';
-import { configLock } from '../../../simulator/guests/locks.ts';
-import { isOwnVolume } from '../../../simulator/guests/vm-changes.ts';
-import { freeVolume } from '../../../simulator/storage/allocate.ts';
-import { storagesOf } from '../../../simulator/storage/config.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
-import type { VolumeId } from '../../../simulator/storage/types.ts';
-import { storageOf } from '../../../simulator/storage/volume-id.ts';
-import { volumesOf } from '../../../simulator/storage/volumes.ts';
+import type { GuestConfigFile } from '#simulator/guests/config-text.ts';
+import { guestDisks } from '#simulator/guests/disks.ts';
+import { VM } from '#simulator/guests/kinds.ts';
+import { configLock } from '#simulator/guests/locks.ts';
+import { isOwnVolume } from '#simulator/guests/vm-changes.ts';
+import { freeVolume } from '#simulator/storage/allocate.ts';
+import { storagesOf } from '#simulator/storage/config.ts';
+import { storageRefusalText } from '#simulator/storage/texts.ts';
+import type { VolumeId } from '#simulator/storage/types.ts';
+import { storageOf } from '#simulator/storage/volume-id.ts';
+import { volumesOf } from '#simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';

@@ -1,14 +1,14 @@
 /** Processes a VM's disk and network options: validates and allocates disks, and generates MAC addresses. */
-import type { GuestConfig } from '../../../simulator/guests/config.ts';
-import { parseDiskEntry } from '../../../simulator/guests/disks.ts';
-import { DRIVE_NAMES } from '../../../simulator/guests/vm-boot.ts';
-import { completeCard } from '../../../simulator/guests/vm-card.ts';
-import { cloudInitStorage, makeVmDisk, parseVolumeRequest } from '../../../simulator/guests/vm-disks.ts';
-import { isNetworkCard } from '../../../simulator/settings/guest-options.ts';
-import { readProperties } from '../../../simulator/settings/property-string.ts';
-import { freeVolume } from '../../../simulator/storage/allocate.ts';
-import { storagesOf } from '../../../simulator/storage/config.ts';
-import type { VolumeId } from '../../../simulator/storage/types.ts';
+import type { GuestConfig } from '#simulator/guests/config.ts';
+import { parseDiskEntry } from '#simulator/guests/disks.ts';
+import { DRIVE_NAMES } from '#simulator/guests/vm-boot.ts';
+import { completeCard } from '#simulator/guests/vm-card.ts';
+import { cloudInitStorage, makeVmDisk, parseVolumeRequest } from '#simulator/guests/vm-disks.ts';
+import { isNetworkCard } from '#simulator/settings/guest-options.ts';
+import { readProperties } from '#simulator/settings/property-string.ts';
+import { freeVolume } from '#simulator/storage/allocate.ts';
+import { storagesOf } from '#simulator/storage/config.ts';
+import type { VolumeId } from '#simulator/storage/types.ts';
 import { fail, failParameter } from '../../pve-cli/errors.ts';
 import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import type { Process } from '../../types.ts';

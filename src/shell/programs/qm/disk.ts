@@ -1,7 +1,7 @@
 /** `qm disk resize`, `move`, `import`, `unlink`, `rescan`. */
 
-import { DRIVE_NAMES } from '../../../simulator/guests/vm-boot.ts';
-import { deviceKeys } from '../../../simulator/settings/guest-options.ts';
+import { DRIVE_NAMES } from '#simulator/guests/vm-boot.ts';
+import { deviceKeys } from '#simulator/settings/guest-options.ts';
 import {
   type CommandDeclaration,
   enumValidator,

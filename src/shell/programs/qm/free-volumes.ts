@@ -1,9 +1,9 @@
 /** Removing volumes of VMs. */
-import type { GuestConfigFile } from '../../../simulator/guests/config-text.ts';
-import { isInSnapshot } from '../../../simulator/guests/snapshots.ts';
-import { freeVolume } from '../../../simulator/storage/allocate.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
-import type { VolumeId } from '../../../simulator/storage/types.ts';
+import type { GuestConfigFile } from '#simulator/guests/config-text.ts';
+import { isInSnapshot } from '#simulator/guests/snapshots.ts';
+import { freeVolume } from '#simulator/storage/allocate.ts';
+import { storageRefusalText } from '#simulator/storage/texts.ts';
+import type { VolumeId } from '#simulator/storage/types.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Process } from '../../types.ts';
 

@@ -1,13 +1,13 @@
 /** `qm disk import`: copies a disk image from a file into a new volume of a VM. */
 
-import type { GuestConfig } from '../../../simulator/guests/config.ts';
-import { VM } from '../../../simulator/guests/kinds.ts';
-import { configLock } from '../../../simulator/guests/locks.ts';
-import { withUnused } from '../../../simulator/guests/vm-changes.ts';
-import { byteLength } from '../../../simulator/os/files/content.ts';
-import { freeVolume } from '../../../simulator/storage/allocate.ts';
-import type { VolumeId } from '../../../simulator/storage/types.ts';
-import { findGuestDisk } from '../../../simulator/storage/volumes.ts';
+import type { GuestConfig } from '#simulator/guests/config.ts';
+import { VM } from '#simulator/guests/kinds.ts';
+import { configLock } from '#simulator/guests/locks.ts';
+import { withUnused } from '#simulator/guests/vm-changes.ts';
+import { byteLength } from '#simulator/os/files/content.ts';
+import { freeVolume } from '#simulator/storage/allocate.ts';
+import type { VolumeId } from '#simulator/storage/types.ts';
+import { findGuestDisk } from '#simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { readFile } from '../../files.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';

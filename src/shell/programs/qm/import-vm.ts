@@ -3,9 +3,9 @@
  * so both commands stop after looking up the source.
  */
 
-import { VM } from '../../../simulator/guests/kinds.ts';
-import { usableStorage } from '../../../simulator/storage/config.ts';
-import { findVolume } from '../../../simulator/storage/volumes.ts';
+import { VM } from '#simulator/guests/kinds.ts';
+import { usableStorage } from '#simulator/storage/config.ts';
+import { findVolume } from '#simulator/storage/volumes.ts';
 import { statFile } from '../../files.ts';
 import { type CommandDeclaration, enumValidator } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';

@@ -1,9 +1,9 @@
 /** `qm monitor`: an interactive QEMU monitor for a VM. */
 
-import { VM } from '../../../simulator/guests/kinds.ts';
-import { resetGuest, shutDownGuest } from '../../../simulator/guests/lifecycle.ts';
-import { setPaused } from '../../../simulator/guests/pausing.ts';
-import { readProperties } from '../../../simulator/settings/property-string.ts';
+import { VM } from '#simulator/guests/kinds.ts';
+import { resetGuest, shutDownGuest } from '#simulator/guests/lifecycle.ts';
+import { setPaused } from '#simulator/guests/pausing.ts';
+import { readProperties } from '#simulator/settings/property-string.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, PveError } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';

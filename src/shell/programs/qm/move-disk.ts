@@ -1,18 +1,18 @@
 /** `qm disk move`: copies a VM's disk to another storage and switches the VM to the copy. */
 
-import { formatDiskEntry, type GuestDisk, parseDiskEntry } from '../../../simulator/guests/disks.ts';
-import { VM } from '../../../simulator/guests/kinds.ts';
-import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
-import { configLock } from '../../../simulator/guests/locks.ts';
-import { isInSnapshot } from '../../../simulator/guests/snapshots.ts';
-import { withUnused } from '../../../simulator/guests/vm-changes.ts';
-import { beginWriting, endWriting } from '../../../simulator/guests/written-data.ts';
-import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
-import { freeVolume } from '../../../simulator/storage/allocate.ts';
-import { mirrorLagBytes, mirrorVolume } from '../../../simulator/storage/mirror-volume.ts';
-import { openDisk } from '../../../simulator/storage/open-disk.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
-import type { VolumeId } from '../../../simulator/storage/types.ts';
+import { formatDiskEntry, type GuestDisk, parseDiskEntry } from '#simulator/guests/disks.ts';
+import { VM } from '#simulator/guests/kinds.ts';
+import { runningGuest } from '#simulator/guests/lifecycle.ts';
+import { configLock } from '#simulator/guests/locks.ts';
+import { isInSnapshot } from '#simulator/guests/snapshots.ts';
+import { withUnused } from '#simulator/guests/vm-changes.ts';
+import { beginWriting, endWriting } from '#simulator/guests/written-data.ts';
+import { isPveAtLeast } from '#simulator/os/version-order.ts';
+import { freeVolume } from '#simulator/storage/allocate.ts';
+import { mirrorLagBytes, mirrorVolume } from '#simulator/storage/mirror-volume.ts';
+import { openDisk } from '#simulator/storage/open-disk.ts';
+import { storageRefusalText } from '#simulator/storage/texts.ts';
+import type { VolumeId } from '#simulator/storage/types.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
 import { fail, failParameter, prefixError } from '../../pve-cli/errors.ts';

@@ -1,4 +1,4 @@
-import { VM } from '../../../simulator/guests/kinds.ts';
+import { VM } from '#simulator/guests/kinds.ts';
 import { withAliases } from '../../pve-cli/declaration.ts';
 import { type ToolProgram, toolProgram } from '../../pve-cli/tool.ts';
 import { unsimulatedCommand } from '../../pve-cli/unsimulated.ts';

@@ -1,9 +1,9 @@
 /** `qm list`, `status`, `config`. */
-import { type GuestConfig, guestMemoryBytes } from '../../../simulator/guests/config.ts';
-import { VM } from '../../../simulator/guests/kinds.ts';
-import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
-import { bootDisk } from '../../../simulator/guests/vm-boot.ts';
-import { readSize } from '../../../simulator/zfs/parse-size.ts';
+import { type GuestConfig, guestMemoryBytes } from '#simulator/guests/config.ts';
+import { VM } from '#simulator/guests/kinds.ts';
+import { runningGuest } from '#simulator/guests/lifecycle.ts';
+import { bootDisk } from '#simulator/guests/vm-boot.ts';
+import { readSize } from '#simulator/zfs/parse-size.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError } from '../../pve-cli/errors.ts';
 import { syncProgram } from '../../sync-program.ts';

@@ -1,9 +1,9 @@
 /** `qm disk rescan`: reconciles VM configurations with the volumes on the storages. */
-import type { GuestConfig } from '../../../simulator/guests/config.ts';
-import { attachedDisks, formatDiskEntry } from '../../../simulator/guests/disks.ts';
-import { VM } from '../../../simulator/guests/kinds.ts';
-import { formatSize } from '../../../simulator/settings/values.ts';
-import type { Volume } from '../../../simulator/storage/types.ts';
+import type { GuestConfig } from '#simulator/guests/config.ts';
+import { attachedDisks, formatDiskEntry } from '#simulator/guests/disks.ts';
+import { VM } from '#simulator/guests/kinds.ts';
+import { formatSize } from '#simulator/settings/values.ts';
+import type { Volume } from '#simulator/storage/types.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { rescanGuests, withUnreferenced } from '../guest/rescan.ts';

@@ -1,11 +1,11 @@
 /** `qm disk resize`: grows a VM's disk. */
 
-import { formatDiskEntry, parseDiskEntry } from '../../../simulator/guests/disks.ts';
-import { VM } from '../../../simulator/guests/kinds.ts';
-import { configLock } from '../../../simulator/guests/locks.ts';
-import { formatSize, parseSize } from '../../../simulator/settings/values.ts';
-import { resizeVolume } from '../../../simulator/storage/allocate.ts';
-import { findVolume } from '../../../simulator/storage/volumes.ts';
+import { formatDiskEntry, parseDiskEntry } from '#simulator/guests/disks.ts';
+import { VM } from '#simulator/guests/kinds.ts';
+import { configLock } from '#simulator/guests/locks.ts';
+import { formatSize, parseSize } from '#simulator/settings/values.ts';
+import { resizeVolume } from '#simulator/storage/allocate.ts';
+import { findVolume } from '#simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/errors.ts';

@@ -1,9 +1,9 @@
 /** `qm reset`, `suspend` and `resume`, which require a running VM. */
 
-import { VM } from '../../../simulator/guests/kinds.ts';
-import { resetGuest } from '../../../simulator/guests/lifecycle.ts';
-import { configLock } from '../../../simulator/guests/locks.ts';
-import { setPaused } from '../../../simulator/guests/pausing.ts';
+import { VM } from '#simulator/guests/kinds.ts';
+import { resetGuest } from '#simulator/guests/lifecycle.ts';
+import { configLock } from '#simulator/guests/locks.ts';
+import { setPaused } from '#simulator/guests/pausing.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { holdLock } from '../../pve-cli/file-lock.ts';

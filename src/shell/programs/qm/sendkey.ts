@@ -1,8 +1,8 @@
 /** `qm sendkey`: sends key presses to a VM. */
 
-import { VM } from '../../../simulator/guests/kinds.ts';
-import { resetGuest } from '../../../simulator/guests/lifecycle.ts';
-import { configLock } from '../../../simulator/guests/locks.ts';
+import { VM } from '#simulator/guests/kinds.ts';
+import { resetGuest } from '#simulator/guests/lifecycle.ts';
+import { configLock } from '#simulator/guests/locks.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { awaitLock } from '../../pve-cli/file-lock.ts';

@@ -1,17 +1,17 @@
 /** `qm set`: changes settings of a VM, at once or for its next start. */
 
-import { missingBridge } from '../../../simulator/guests/bridges.ts';
-import { cloudInitDrive } from '../../../simulator/guests/cloud-init.ts';
-import { GENERATING_ISO_MESSAGE, regenerateCloudInit } from '../../../simulator/guests/cloud-init-drive.ts';
-import type { GuestConfig, GuestConfigFile } from '../../../simulator/guests/config-text.ts';
-import { parseDiskEntry } from '../../../simulator/guests/disks.ts';
-import { VM } from '../../../simulator/guests/kinds.ts';
-import { configLock } from '../../../simulator/guests/locks.ts';
-import { newUuid } from '../../../simulator/guests/new-vm.ts';
-import { bootOrder, DRIVE_NAMES, writeBootOrder } from '../../../simulator/guests/vm-boot.ts';
-import { applyPending, type VmChange, withPending } from '../../../simulator/guests/vm-changes.ts';
-import { readProperties } from '../../../simulator/settings/property-string.ts';
-import { splitList } from '../../../simulator/settings/values.ts';
+import { missingBridge } from '#simulator/guests/bridges.ts';
+import { cloudInitDrive } from '#simulator/guests/cloud-init.ts';
+import { GENERATING_ISO_MESSAGE, regenerateCloudInit } from '#simulator/guests/cloud-init-drive.ts';
+import type { GuestConfig, GuestConfigFile } from '#simulator/guests/config-text.ts';
+import { parseDiskEntry } from '#simulator/guests/disks.ts';
+import { VM } from '#simulator/guests/kinds.ts';
+import { configLock } from '#simulator/guests/locks.ts';
+import { newUuid } from '#simulator/guests/new-vm.ts';
+import { bootOrder, DRIVE_NAMES, writeBootOrder } from '#simulator/guests/vm-boot.ts';
+import { applyPending, type VmChange, withPending } from '#simulator/guests/vm-changes.ts';
+import { readProperties } from '#simulator/settings/property-string.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { type CommandDeclaration, deleteOption } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';

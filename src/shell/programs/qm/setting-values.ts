@@ -2,8 +2,8 @@
  * The valid values of VM settings that the simulator stores but does not interpret. Only the command line checks them,
  * so that pages without a shell need not load them.
  */
-import type { Schema } from '../../../simulator/settings/property-string.ts';
-import { each, INTEGER, OFF, oneOf, propertyString, TEXT } from '../../../simulator/settings/schemas.ts';
+import type { Schema } from '#simulator/settings/property-string.ts';
+import { each, INTEGER, OFF, oneOf, propertyString, TEXT } from '#simulator/settings/schemas.ts';
 
 const matching = (pattern: RegExp): Schema => ({ ...TEXT, pattern });
 

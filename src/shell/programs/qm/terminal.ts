@@ -1,7 +1,7 @@
 /**
  * `qm terminal`: connects to a VM's serial port. It stays silent, because the guest has no serial console configured.
  */
-import { VM } from '../../../simulator/guests/kinds.ts';
+import { VM } from '#simulator/guests/kinds.ts';
 import { type CommandDeclaration, enumValidator, type Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';

@@ -1,6 +1,6 @@
 /** VM-specific wrappers around the guest helpers that `qm` shares with `pct`. */
-import type { GuestConfig } from '../../../simulator/guests/config.ts';
-import { VM } from '../../../simulator/guests/kinds.ts';
+import type { GuestConfig } from '#simulator/guests/config.ts';
+import { VM } from '#simulator/guests/kinds.ts';
 import type { Process, ShellContext } from '../../types.ts';
 import * as guest from '../guest/guest-helpers.ts';
 

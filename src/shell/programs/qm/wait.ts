@@ -1,5 +1,5 @@
 /** `qm wait`: waits until a VM has stopped. */
-import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
+import { runningGuest } from '#simulator/guests/lifecycle.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';

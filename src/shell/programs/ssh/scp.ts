@@ -1,5 +1,5 @@
 /** `scp`: copies files between hosts, like OpenSSH in SFTP mode (scp.c, sftp-client.c). */
-import { SSH_BYTES_PER_SECOND } from '../../../simulator/storage/speeds.ts';
+import { SSH_BYTES_PER_SECOND } from '#simulator/storage/speeds.ts';
 import {
   isDirectory,
   listDirectory,

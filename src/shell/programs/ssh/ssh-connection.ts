@@ -1,11 +1,11 @@
 /** Opens an SSH connection: TCP connect, host key check, then key or password authentication. */
 
-import { localText } from '../../../simulator/os/files/config-files.ts';
-import { normalise } from '../../../simulator/os/files/paths.ts';
-import { resolveName } from '../../../simulator/os/network/names.ts';
-import { hostKeys, isSshListening } from '../../../simulator/os/network/sshd.ts';
-import { logRefusedKeys, logUntrustedHost, type SshRoute } from '../../../simulator/pmxcfs/ssh-attempt.ts';
-import { acceptsKey, offeredMethods, permitsRoot } from '../../../simulator/pmxcfs/ssh-trust.ts';
+import { localText } from '#simulator/os/files/config-files.ts';
+import { normalise } from '#simulator/os/files/paths.ts';
+import { resolveName } from '#simulator/os/network/names.ts';
+import { hostKeys, isSshListening } from '#simulator/os/network/sshd.ts';
+import { logRefusedKeys, logUntrustedHost, type SshRoute } from '#simulator/pmxcfs/ssh-attempt.ts';
+import { acceptsKey, offeredMethods, permitsRoot } from '#simulator/pmxcfs/ssh-trust.ts';
 import { printIgnored } from '../../ignored-settings.ts';
 import type { ProgramStateOf } from '../../program-state.ts';
 import type { Process, Resume, Wait } from '../../types.ts';

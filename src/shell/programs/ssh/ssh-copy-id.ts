@@ -1,6 +1,6 @@
 /** The `ssh-copy-id` command. Its work is shared with `pvecm qdevice setup`. */
-import { localText } from '../../../simulator/os/files/config-files.ts';
-import { normalise } from '../../../simulator/os/files/paths.ts';
+import { localText } from '#simulator/os/files/config-files.ts';
+import { normalise } from '#simulator/os/files/paths.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import type { Program } from '../../types.ts';
 import { declareOptions, parseOptions } from '../options.ts';

@@ -1,8 +1,8 @@
 /** The SSH client's host key verification and its prompts. */
-import { resolveName } from '../../../simulator/os/network/names.ts';
-import { fingerprintOf } from '../../../simulator/os/network/ssh-keys.ts';
-import { hostKeys } from '../../../simulator/os/network/sshd.ts';
-import { changedKeyWarning } from '../../../simulator/pmxcfs/ssh-trust.ts';
+import { resolveName } from '#simulator/os/network/names.ts';
+import { fingerprintOf } from '#simulator/os/network/ssh-keys.ts';
+import { hostKeys } from '#simulator/os/network/sshd.ts';
+import { changedKeyWarning } from '#simulator/pmxcfs/ssh-trust.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
 import { addKnownHost, lookUpHost } from './ssh-keys.ts';
 

@@ -1,9 +1,9 @@
 /** `ssh-keygen`: creates key pairs and removes stale host keys. */
 
-import { localText } from '../../../simulator/os/files/config-files.ts';
-import { normalise } from '../../../simulator/os/files/paths.ts';
-import { generateKeyPair } from '../../../simulator/os/network/ssh-keys.ts';
-import { knownHostNames, USER_KNOWN_HOSTS } from '../../../simulator/pmxcfs/ssh-trust.ts';
+import { localText } from '#simulator/os/files/config-files.ts';
+import { normalise } from '#simulator/os/files/paths.ts';
+import { generateKeyPair } from '#simulator/os/network/ssh-keys.ts';
+import { knownHostNames, USER_KNOWN_HOSTS } from '#simulator/pmxcfs/ssh-trust.ts';
 import { isDirectory, readFile, writeFile } from '../../files.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { strerror } from '../../strerror.ts';

@@ -5,7 +5,7 @@ import {
   globalKnownHosts,
   USER_KNOWN_HOSTS,
   verifyHostKey,
-} from '../../../simulator/pmxcfs/ssh-trust.ts';
+} from '#simulator/pmxcfs/ssh-trust.ts';
 import { writeFile } from '../../files.ts';
 import type { Process } from '../../types.ts';
 

@@ -1,6 +1,6 @@
 /** `ssh`: runs a command or a login shell on another host. */
 
-import { resolveName } from '../../../simulator/os/network/names.ts';
+import { resolveName } from '#simulator/os/network/names.ts';
 import { recordLogin, recordLogout } from '../../session/logins.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
 import { isAnswering, outgoingNic } from '../network/reach.ts';

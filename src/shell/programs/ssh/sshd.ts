@@ -1,6 +1,6 @@
 /** `sshd -t` and `-T`: checks and shows the configuration of the SSH server. */
 
-import { readSshdConfig } from '../../../simulator/os/network/sshd.ts';
+import { readSshdConfig } from '#simulator/os/network/sshd.ts';
 import { printIgnored } from '../../ignored-settings.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { syncProgram } from '../../sync-program.ts';

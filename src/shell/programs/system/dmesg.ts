@@ -1,6 +1,6 @@
 /** `dmesg`: kernel messages since boot (util-linux 2.41). */
 
-import { journalOf } from '../../../simulator/journal.ts';
+import { journalOf } from '#simulator/journal.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { formatDate } from '../core/dates.ts';
 import { GnuError, syncGnuProgram } from '../core/gnu.ts';

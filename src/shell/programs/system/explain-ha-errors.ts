@@ -1,10 +1,10 @@
 /** Finds the HA resources that are in the state `error`, and the failed task that put each there. */
-import { managerStatusOrEmpty } from '../../../simulator/ha/live/files.ts';
-import { guestOf } from '../../../simulator/ha/live/service-guests.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
-import { isEventOfType } from '../../../simulator/story/event-steps.ts';
-import { tasksOf } from '../../../simulator/tasks/tasks.ts';
-import { parseUpid } from '../../../simulator/tasks/upid.ts';
+import { managerStatusOrEmpty } from '#simulator/ha/live/files.ts';
+import { guestOf } from '#simulator/ha/live/service-guests.ts';
+import { isWritable } from '#simulator/pmxcfs/cluster-status.ts';
+import { isEventOfType } from '#simulator/story/event-steps.ts';
+import { tasksOf } from '#simulator/tasks/tasks.ts';
+import { parseUpid } from '#simulator/tasks/upid.ts';
 import type { ShellWorld } from '../../types.ts';
 
 export interface HaError {

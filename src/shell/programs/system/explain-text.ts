@@ -3,18 +3,13 @@
  * order.
  */
 
-import { spanText } from '../../../i18n/duration.ts';
-import { clockSpanMs, clockText, dateText, twoDigits, wallTime } from '../../../simulator/os/wall-clock.ts';
-import {
-  obstacleText,
-  type StoryFormatOptions,
-  stepText,
-  waitText,
-} from '../../../simulator/story/format.ts';
-import { linkNetwork } from '../../../simulator/story/link-network.ts';
-import { guestLabel, type Outage, outagesOf } from '../../../simulator/story/outages.ts';
-import type { StoryStep } from '../../../simulator/story/step.ts';
-import type { Story } from '../../../simulator/story/stories.ts';
+import { spanText } from '#i18n/duration.ts';
+import { clockSpanMs, clockText, dateText, twoDigits, wallTime } from '#simulator/os/wall-clock.ts';
+import { obstacleText, type StoryFormatOptions, stepText, waitText } from '#simulator/story/format.ts';
+import { linkNetwork } from '#simulator/story/link-network.ts';
+import { guestLabel, type Outage, outagesOf } from '#simulator/story/outages.ts';
+import type { StoryStep } from '#simulator/story/step.ts';
+import type { Story } from '#simulator/story/stories.ts';
 import { CLIENT_LOG } from '../../client-log-location.ts';
 import { wrap } from '../../manual/page.ts';
 import type { Process } from '../../types.ts';

@@ -2,8 +2,8 @@
  * `explain`: prints the effects of the last fault, step by step. It exists only in the simulator, not in Proxmox VE.
  */
 
-import { guestLabel, guestName, outagesOf } from '../../../simulator/story/outages.ts';
-import { type Story, storiesOf, storyOfGuest } from '../../../simulator/story/stories.ts';
+import { guestLabel, guestName, outagesOf } from '#simulator/story/outages.ts';
+import { type Story, storiesOf, storyOfGuest } from '#simulator/story/stories.ts';
 import { syncProgram } from '../../sync-program.ts';
 import { typedLine } from '../../typed-line.ts';
 import type { Process, Program } from '../../types.ts';

@@ -1,6 +1,6 @@
 /** The boots and logins of a host, as `last` lists them. */
-import { kernelReleaseOf } from '../../../simulator/os/release.ts';
-import { isEventOfType } from '../../../simulator/story/event-steps.ts';
+import { kernelReleaseOf } from '#simulator/os/release.ts';
+import { isEventOfType } from '#simulator/story/event-steps.ts';
 import type { LoginRecord, ShellWorld } from '../../types.ts';
 
 export interface Boot {

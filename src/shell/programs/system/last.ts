@@ -1,6 +1,6 @@
 /** `last`: boots, shutdowns and logins. Debian 13 takes it from wtmpdb, older releases from util-linux. */
-import { isVersionAtLeast } from '../../../simulator/os/version-order.ts';
-import { asctimeText, twoDigits, wallTime } from '../../../simulator/os/wall-clock.ts';
+import { isVersionAtLeast } from '#simulator/os/version-order.ts';
+import { asctimeText, twoDigits, wallTime } from '#simulator/os/wall-clock.ts';
 import type { Process, Program } from '../../types.ts';
 import { GnuError, syncGnuProgram } from '../core/gnu.ts';
 import type { Options } from '../options.ts';

@@ -2,7 +2,7 @@
  * `lscpu`: describes the processors (util-linux 2.41). It prints indented sections on a terminal and a flat list in a
  * pipe.
  */
-import { PROCESSORS, processorModel } from '../../../simulator/hardware/processors.ts';
+import { PROCESSORS, processorModel } from '#simulator/hardware/processors.ts';
 import { syncGnuProgram } from '../core/gnu.ts';
 import { BOGOMIPS } from './processors.ts';
 import { UNSIMULATED } from './unsimulated-options.ts';

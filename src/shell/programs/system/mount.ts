@@ -1,14 +1,10 @@
 /** `mount`, `umount`, `findmnt` and `mountpoint`. */
 
-import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
-import {
-  diskMounts,
-  mountFileSystem,
-  unmountFileSystem,
-} from '../../../simulator/os/disks/disk-file-systems.ts';
-import { unbind } from '../../../simulator/os/files/binds.ts';
-import { normalise } from '../../../simulator/os/files/paths.ts';
-import type { DiskMount } from '../../../simulator/os/types.ts';
+import { blockDevice } from '#simulator/os/disks/block-devices.ts';
+import { diskMounts, mountFileSystem, unmountFileSystem } from '#simulator/os/disks/disk-file-systems.ts';
+import { unbind } from '#simulator/os/files/binds.ts';
+import { normalise } from '#simulator/os/files/paths.ts';
+import type { DiskMount } from '#simulator/os/types.ts';
 import { contentsOf } from '../../block-devices/contents.ts';
 import { probedNode, rejectIfPresent } from '../../block-devices/operand.ts';
 import { statFile } from '../../files.ts';

@@ -1,12 +1,12 @@
 /** A host's mount table, as the kernel lists it. */
 
-import type { World } from '../../../simulator/cluster.ts';
-import { diskMounts } from '../../../simulator/os/disks/disk-file-systems.ts';
-import type { BindMount } from '../../../simulator/os/types.ts';
-import { isMounted } from '../../../simulator/pmxcfs/cluster-status.ts';
-import { hostMemory } from '../../../simulator/zfs/arc-limits.ts';
-import { propertyValue } from '../../../simulator/zfs/dataset/effective.ts';
-import { mountsOf as dataSetMounts } from '../../../simulator/zfs/dataset/mounts.ts';
+import type { World } from '#simulator/cluster.ts';
+import { diskMounts } from '#simulator/os/disks/disk-file-systems.ts';
+import type { BindMount } from '#simulator/os/types.ts';
+import { isMounted } from '#simulator/pmxcfs/cluster-status.ts';
+import { hostMemory } from '#simulator/zfs/arc-limits.ts';
+import { propertyValue } from '#simulator/zfs/dataset/effective.ts';
+import { mountsOf as dataSetMounts } from '#simulator/zfs/dataset/mounts.ts';
 import { mountedImage } from '../../loop-devices.ts';
 
 export interface Mount {

@@ -1,5 +1,5 @@
 /** Generates the content of `/proc/cpuinfo`. */
-import { PROCESSORS, processorModel } from '../../../simulator/hardware/processors.ts';
+import { PROCESSORS, processorModel } from '#simulator/hardware/processors.ts';
 
 /** BogoMIPS is twice the clock frequency in MHz. */
 export const BOGOMIPS = (2 * processorModel.mhz).toFixed(2);

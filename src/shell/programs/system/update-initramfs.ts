@@ -1,8 +1,8 @@
 /**
  * `update-initramfs`: regenerates the initial RAM file system from the current configuration (initramfs-tools 0.148).
  */
-import { kernelReleaseOf } from '../../../simulator/os/release.ts';
-import { configuredParameters } from '../../../simulator/zfs/parameters.ts';
+import { kernelReleaseOf } from '#simulator/os/release.ts';
+import { configuredParameters } from '#simulator/zfs/parameters.ts';
 import { syncEsps } from '../block/esp-sync.ts';
 import { GnuError, gnuProgram } from '../core/gnu.ts';
 import { UNSIMULATED } from './unsimulated-options.ts';

@@ -1,5 +1,5 @@
 /** `hostnamectl`: shows and sets the host name, and shows system information (systemd 257). */
-import { kernelReleaseOf } from '../../../simulator/os/release.ts';
+import { kernelReleaseOf } from '#simulator/os/release.ts';
 import { readFile, writeFile } from '../../files.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import { syncProgram } from '../../sync-program.ts';

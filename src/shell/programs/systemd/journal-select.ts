@@ -1,9 +1,9 @@
 /** Filters journal entries for `journalctl`. */
 
-import type { World } from '../../../simulator/cluster.ts';
-import type { JournalLine } from '../../../simulator/journal.ts';
-import { FNV_OFFSET, fnv1a } from '../../../simulator/kernel/fnv1a.ts';
-import { unitName } from '../../../simulator/os/unit-table.ts';
+import type { World } from '#simulator/cluster.ts';
+import type { JournalLine } from '#simulator/journal.ts';
+import { FNV_OFFSET, fnv1a } from '#simulator/kernel/fnv1a.ts';
+import { unitName } from '#simulator/os/unit-table.ts';
 import { matchesGlob } from '../../language/patterns.ts';
 import type { Regex } from '../../regex/types.ts';
 

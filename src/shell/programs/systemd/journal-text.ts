@@ -1,6 +1,6 @@
 /** One entry of the journal in the formats of `journalctl -o`. */
-import type { World } from '../../../simulator/cluster.ts';
-import type { JournalLine } from '../../../simulator/journal.ts';
+import type { World } from '#simulator/cluster.ts';
+import type { JournalLine } from '#simulator/journal.ts';
 import {
   clockText,
   dateText,
@@ -9,7 +9,7 @@ import {
   offsetText,
   systemdTimestamp,
   wallTime,
-} from '../../../simulator/os/wall-clock.ts';
+} from '#simulator/os/wall-clock.ts';
 
 export const journalFormats = [
   'short',

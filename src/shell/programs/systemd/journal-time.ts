@@ -1,6 +1,6 @@
 /** Parses the time arguments of `journalctl --since` and `--until`. */
-import type { World } from '../../../simulator/cluster.ts';
-import { epochMsOf, timezoneOf, toWallTime, wallTime } from '../../../simulator/os/wall-clock.ts';
+import type { World } from '#simulator/cluster.ts';
+import { epochMsOf, timezoneOf, toWallTime, wallTime } from '#simulator/os/wall-clock.ts';
 
 const UNITS: Readonly<Record<string, number>> = {
   s: 1000,

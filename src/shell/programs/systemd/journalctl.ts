@@ -1,8 +1,8 @@
 /** `journalctl`: a host's journal, rendered from the simulation's events. */
 
-import { type JournalLine, journalOf } from '../../../simulator/journal.ts';
-import { systemdTimestamp, wallTime } from '../../../simulator/os/wall-clock.ts';
-import { nextWarningMs } from '../../../simulator/storage/status-daemon.ts';
+import { type JournalLine, journalOf } from '#simulator/journal.ts';
+import { systemdTimestamp, wallTime } from '#simulator/os/wall-clock.ts';
+import { nextWarningMs } from '#simulator/storage/status-daemon.ts';
 import type { ProgramStateOf } from '../../program-state.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
 import { wholeWords } from '../system/whole-words.ts';

@@ -1,12 +1,6 @@
 /** `poweroff`, `reboot`, `halt` and `shutdown`: shut a host down cleanly. */
-import { reboot as rebootHost, shutDown } from '../../../simulator/os/boot.ts';
-import {
-  clockText,
-  epochMsOf,
-  systemdTimestamp,
-  timezoneOf,
-  toWallTime,
-} from '../../../simulator/os/wall-clock.ts';
+import { reboot as rebootHost, shutDown } from '#simulator/os/boot.ts';
+import { clockText, epochMsOf, systemdTimestamp, timezoneOf, toWallTime } from '#simulator/os/wall-clock.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
 import { noteIgnored, parseOptions } from '../options.ts';

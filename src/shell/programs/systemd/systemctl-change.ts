@@ -1,8 +1,8 @@
 /** `systemctl start`, `stop`, `enable`, `mask` and related verbs. */
 
-import { startNetworking } from '../../../simulator/os/network/networking.ts';
-import { readSshdConfig, startSshd } from '../../../simulator/os/network/sshd.ts';
-import { unitDefinition } from '../../../simulator/os/unit-table.ts';
+import { startNetworking } from '#simulator/os/network/networking.ts';
+import { readSshdConfig, startSshd } from '#simulator/os/network/sshd.ts';
+import { unitDefinition } from '#simulator/os/unit-table.ts';
 import {
   blockingMask,
   enableUnit,
@@ -12,7 +12,7 @@ import {
   restartUnit,
   startUnit,
   stopUnit,
-} from '../../../simulator/os/units.ts';
+} from '#simulator/os/units.ts';
 import { withIgnoredSettings } from '../../ignored-settings.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import type { Process, ProgramRun, Resume, ShellContext, Wait } from '../../types.ts';

@@ -1,6 +1,6 @@
 /** `systemctl show` and `cat`. */
 
-import { unitDefinition } from '../../../simulator/os/unit-table.ts';
+import { unitDefinition } from '#simulator/os/unit-table.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process } from '../../types.ts';
 import { unitFacts } from './unit-facts.ts';

@@ -1,7 +1,7 @@
 /** `systemctl status`, `is-active`, `is-failed`, `is-enabled` and the state of the whole system. */
 
-import { journalOf } from '../../../simulator/journal.ts';
-import { systemdTimestamp, wallTime } from '../../../simulator/os/wall-clock.ts';
+import { journalOf } from '#simulator/journal.ts';
+import { systemdTimestamp, wallTime } from '#simulator/os/wall-clock.ts';
 import type { Process } from '../../types.ts';
 import { formatEntry } from './journal-text.ts';
 import { agoText } from './span.ts';

@@ -1,8 +1,8 @@
 /** Formats the `systemctl status` block of one unit. */
 
-import { exitCodeName, signalName } from '../../../simulator/os/exit-status.ts';
-import { isVersionAtLeast } from '../../../simulator/os/version-order.ts';
-import { systemdTimestamp, wallTime } from '../../../simulator/os/wall-clock.ts';
+import { exitCodeName, signalName } from '#simulator/os/exit-status.ts';
+import { isVersionAtLeast } from '#simulator/os/version-order.ts';
+import { systemdTimestamp, wallTime } from '#simulator/os/wall-clock.ts';
 import type { Process } from '../../types.ts';
 import { workerPids } from '../processes/process-table.ts';
 import { stableId } from './journal-select.ts';

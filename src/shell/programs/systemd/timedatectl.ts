@@ -8,7 +8,7 @@ import {
   timezoneOf,
   toWallTime,
   wallTime,
-} from '../../../simulator/os/wall-clock.ts';
+} from '#simulator/os/wall-clock.ts';
 import { linkFile, removeFile, writeFile } from '../../files.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process, Program } from '../../types.ts';

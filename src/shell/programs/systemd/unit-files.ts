@@ -1,7 +1,7 @@
 /** Unit files and the links that enable and mask them. */
 
-import type { World } from '../../../simulator/cluster.ts';
-import { enableUnit, isMasked, maskPath } from '../../../simulator/os/units.ts';
+import type { World } from '#simulator/cluster.ts';
+import { enableUnit, isMasked, maskPath } from '#simulator/os/units.ts';
 import { linkFile, removeFile } from '../../files.ts';
 import type { ShellContext } from '../../types.ts';
 

@@ -3,10 +3,10 @@
  * `unit-facts.ts`, plus a rate per simulated hour, plus a cost for each relevant event in the World's history. Two
  * readings therefore differ by what happened between them. CPU time never decreases while a unit runs.
  */
-import type { World } from '../../../simulator/cluster.ts';
-import type { UnitState } from '../../../simulator/os/types.ts';
-import { unitDefinition } from '../../../simulator/os/unit-table.ts';
-import { totalBytes } from '../../../simulator/pmxcfs/database.ts';
+import type { World } from '#simulator/cluster.ts';
+import type { UnitState } from '#simulator/os/types.ts';
+import { unitDefinition } from '#simulator/os/unit-table.ts';
+import { totalBytes } from '#simulator/pmxcfs/database.ts';
 import { unitFacts } from './unit-facts.ts';
 
 export interface UnitUsage {

@@ -1,8 +1,8 @@
 /** A unit as systemd reports it, put together from the host's state and its history of events. */
-import type { World } from '../../../simulator/cluster.ts';
-import type { SimEvent } from '../../../simulator/kernel/types.ts';
-import type { UnitState } from '../../../simulator/os/types.ts';
-import { unitDefinition, unitName } from '../../../simulator/os/unit-table.ts';
+import type { World } from '#simulator/cluster.ts';
+import type { SimEvent } from '#simulator/kernel/types.ts';
+import type { UnitState } from '#simulator/os/types.ts';
+import { unitDefinition, unitName } from '#simulator/os/unit-table.ts';
 import { type FileState, fileState } from './unit-files.ts';
 
 export interface UnitView {

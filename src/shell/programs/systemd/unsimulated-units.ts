@@ -1,5 +1,5 @@
 /** Units that a real host has and the simulator lacks. */
-import { mountsOf } from '../../../simulator/zfs/dataset/mounts.ts';
+import { mountsOf } from '#simulator/zfs/dataset/mounts.ts';
 import { NotSimulated, rejectIfListed } from '../../not-simulated.ts';
 import type { Process } from '../../types.ts';
 import { findUnit } from './unit-view.ts';

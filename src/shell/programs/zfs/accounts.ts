@@ -1,5 +1,5 @@
 /** Users and groups of a host by name and number (getpwnam(3), getgrgid(3)). */
-import type { OwnerProperty } from '../../../simulator/zfs/dataset-properties.ts';
+import type { OwnerProperty } from '#simulator/zfs/dataset-properties.ts';
 import type { Process } from '../../types.ts';
 
 export type AccountContext = Pick<Process, 'ctx' | 'host'>;

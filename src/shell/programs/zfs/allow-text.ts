@@ -1,6 +1,6 @@
 /** Formats the delegated permissions that `zfs allow` prints (`print_fs_perms()`). */
-import type { GrantedPermission } from '../../../simulator/zfs/dataset/delegation.ts';
-import type { Grantee } from '../../../simulator/zfs/dataset/delegation-keys.ts';
+import type { GrantedPermission } from '#simulator/zfs/dataset/delegation.ts';
+import type { Grantee } from '#simulator/zfs/dataset/delegation-keys.ts';
 
 const WIDTH = 70;
 

@@ -5,11 +5,11 @@ import {
   type DelegationRefusal,
   permissionsGrantedOn,
   unallow,
-} from '../../../simulator/zfs/dataset/delegation.ts';
-import type { Grantee } from '../../../simulator/zfs/dataset/delegation-keys.ts';
-import { lineage } from '../../../simulator/zfs/dataset/names.ts';
-import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
-import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
+} from '#simulator/zfs/dataset/delegation.ts';
+import type { Grantee } from '#simulator/zfs/dataset/delegation-keys.ts';
+import { lineage } from '#simulator/zfs/dataset/names.ts';
+import { refusalText } from '#simulator/zfs/texts/dataset-refusal.ts';
+import type { DatasetHandle } from '#simulator/zfs/views/dataset-handle.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';

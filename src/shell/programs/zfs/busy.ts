@@ -1,10 +1,10 @@
 /** Detects datasets that are busy because of a working directory or a running guest. */
 
-import { guestConfig } from '../../../simulator/guests/config.ts';
-import { attachedDisks } from '../../../simulator/guests/disks.ts';
-import { storagesOf } from '../../../simulator/storage/config.ts';
-import { storageOf } from '../../../simulator/storage/volume-id.ts';
-import { isBelow } from '../../../simulator/zfs/dataset/mounts.ts';
+import { guestConfig } from '#simulator/guests/config.ts';
+import { attachedDisks } from '#simulator/guests/disks.ts';
+import { storagesOf } from '#simulator/storage/config.ts';
+import { storageOf } from '#simulator/storage/volume-id.ts';
+import { isBelow } from '#simulator/zfs/dataset/mounts.ts';
 import type { PathContext } from '../../files.ts';
 import { type Frame, framesOf } from '../../frames.ts';
 import type { Invocation } from '../openzfs/invocation.ts';

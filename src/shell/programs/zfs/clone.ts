@@ -1,8 +1,8 @@
 /** `zfs clone`, `promote`, `rename`. */
-import { cloneSnapshot, renameDataset, renameSnapshot } from '../../../simulator/zfs/dataset/clone.ts';
-import { createDataset } from '../../../simulator/zfs/dataset/create.ts';
-import { promoteClone } from '../../../simulator/zfs/dataset/promote.ts';
-import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
+import { cloneSnapshot, renameDataset, renameSnapshot } from '#simulator/zfs/dataset/clone.ts';
+import { createDataset } from '#simulator/zfs/dataset/create.ts';
+import { promoteClone } from '#simulator/zfs/dataset/promote.ts';
+import { refusalText } from '#simulator/zfs/texts/dataset-refusal.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';

@@ -1,12 +1,12 @@
 /** `zfs create`. */
-import { createDataset } from '../../../simulator/zfs/dataset/create.ts';
-import { withoutEncryption } from '../../../simulator/zfs/dataset/encryption.ts';
-import { inheritedEncryption } from '../../../simulator/zfs/dataset/encryption-state.ts';
-import { parentName } from '../../../simulator/zfs/dataset/names.ts';
-import { volumeSizeRefusal } from '../../../simulator/zfs/dataset/set.ts';
-import { readSize } from '../../../simulator/zfs/parse-size.ts';
-import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
-import { sizeProblem } from '../../../simulator/zfs/texts/size-check.ts';
+import { createDataset } from '#simulator/zfs/dataset/create.ts';
+import { withoutEncryption } from '#simulator/zfs/dataset/encryption.ts';
+import { inheritedEncryption } from '#simulator/zfs/dataset/encryption-state.ts';
+import { parentName } from '#simulator/zfs/dataset/names.ts';
+import { volumeSizeRefusal } from '#simulator/zfs/dataset/set.ts';
+import { readSize } from '#simulator/zfs/parse-size.ts';
+import { refusalText } from '#simulator/zfs/texts/dataset-refusal.ts';
+import { sizeProblem } from '#simulator/zfs/texts/size-check.ts';
 import type { ProgramRun } from '../../types.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';

@@ -1,5 +1,5 @@
 /** Datasets in the JSON output of `zfs list` and `zfs get`. */
-import { type DatasetHandle, datasetNameOf } from '../../../simulator/zfs/views/dataset-handle.ts';
+import { type DatasetHandle, datasetNameOf } from '#simulator/zfs/views/dataset-handle.ts';
 import type { Json } from '../openzfs/json.ts';
 import { jsonNumber } from '../openzfs/property-json.ts';
 

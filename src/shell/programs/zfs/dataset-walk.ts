@@ -1,8 +1,8 @@
 /** Iterates over the datasets that a command names and their descendants (zfs_for_each()). */
-import type { NamedType } from '../../../simulator/zfs/names.ts';
-import { importedPools } from '../../../simulator/zfs/pool-state.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
+import type { NamedType } from '#simulator/zfs/names.ts';
+import { importedPools } from '#simulator/zfs/pool-state.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import type { DatasetHandle } from '#simulator/zfs/views/dataset-handle.ts';
 import type { Invocation } from '../openzfs/invocation.ts';
 import { findDatasetOrReport } from './open-dataset.ts';
 

@@ -6,14 +6,14 @@ import {
   destroyRefusal,
   destroySnapshots,
   destroyTargets,
-} from '../../../simulator/zfs/dataset/destroy.ts';
-import { subtree } from '../../../simulator/zfs/dataset/lookup.ts';
-import { reclaimedBytes } from '../../../simulator/zfs/dataset/reclaim.ts';
-import type { DatasetRefusal } from '../../../simulator/zfs/dataset/refusal.ts';
-import { destroyRefusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
-import { nicebytes } from '../../../simulator/zfs/texts/nicenum.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
+} from '#simulator/zfs/dataset/destroy.ts';
+import { subtree } from '#simulator/zfs/dataset/lookup.ts';
+import { reclaimedBytes } from '#simulator/zfs/dataset/reclaim.ts';
+import type { DatasetRefusal } from '#simulator/zfs/dataset/refusal.ts';
+import { destroyRefusalText } from '#simulator/zfs/texts/dataset-refusal.ts';
+import { nicebytes } from '#simulator/zfs/texts/nicenum.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import type { DatasetHandle } from '#simulator/zfs/views/dataset-handle.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';

@@ -1,6 +1,6 @@
 /** Formats the output of `zfs diff`. */
-import type { StoredObject } from '../../../simulator/zfs/blocks/types.ts';
-import { changedAt, type ObjectChange } from '../../../simulator/zfs/views/tree-diff.ts';
+import type { StoredObject } from '#simulator/zfs/blocks/types.ts';
+import { changedAt, type ObjectChange } from '#simulator/zfs/views/tree-diff.ts';
 
 export interface DiffStyle {
   /** Prefix of every path. Empty for `/`. */

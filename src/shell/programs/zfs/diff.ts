@@ -1,7 +1,7 @@
 /** `zfs diff`. */
-import { type DiffRefusal, type DiffRequest, diffDataset } from '../../../simulator/zfs/dataset/diff.ts';
-import { datasetNameProblem } from '../../../simulator/zfs/names.ts';
-import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
+import { type DiffRefusal, type DiffRequest, diffDataset } from '#simulator/zfs/dataset/diff.ts';
+import { datasetNameProblem } from '#simulator/zfs/names.ts';
+import { refusalText } from '#simulator/zfs/texts/dataset-refusal.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import type { Invocation } from '../openzfs/invocation.ts';

@@ -1,8 +1,8 @@
 /** `zfs get`. */
 
-import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
-import { datasetNameOf } from '../../../simulator/zfs/views/dataset-handle.ts';
-import { userPropertiesOf } from '../../../simulator/zfs/views/dataset-values.ts';
+import type { DatasetHandle } from '#simulator/zfs/views/dataset-handle.ts';
+import { datasetNameOf } from '#simulator/zfs/views/dataset-handle.ts';
+import { userPropertiesOf } from '#simulator/zfs/views/dataset-values.ts';
 import { syncProgram } from '../../sync-program.ts';
 import { type Column, customColumn, fitColumns } from '../openzfs/columns.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';

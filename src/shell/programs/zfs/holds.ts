@@ -1,11 +1,11 @@
 /** `zfs hold`, `holds`, `release`. */
-import { asctimeText, wallTime } from '../../../simulator/os/wall-clock.ts';
-import { dropDeferred } from '../../../simulator/zfs/dataset/destroy.ts';
-import { holdsOn } from '../../../simulator/zfs/dataset/in-transfer.ts';
-import { subtree } from '../../../simulator/zfs/dataset/lookup.ts';
-import { holdSnapshot, releaseSnapshot } from '../../../simulator/zfs/dataset/snapshot.ts';
-import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
-import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
+import { asctimeText, wallTime } from '#simulator/os/wall-clock.ts';
+import { dropDeferred } from '#simulator/zfs/dataset/destroy.ts';
+import { holdsOn } from '#simulator/zfs/dataset/in-transfer.ts';
+import { subtree } from '#simulator/zfs/dataset/lookup.ts';
+import { holdSnapshot, releaseSnapshot } from '#simulator/zfs/dataset/snapshot.ts';
+import { refusalText } from '#simulator/zfs/texts/dataset-refusal.ts';
+import type { DatasetHandle } from '#simulator/zfs/views/dataset-handle.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';

@@ -6,7 +6,7 @@ import {
   type KeyProblem,
   keyDigest,
   keyProblem,
-} from '../../../simulator/zfs/dataset/encryption.ts';
+} from '#simulator/zfs/dataset/encryption.ts';
 import { readFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
 import type { Resume, Wait } from '../../types.ts';

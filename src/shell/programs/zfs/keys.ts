@@ -4,12 +4,12 @@ import {
   inheritKey,
   newEncryption,
   unloadKey,
-} from '../../../simulator/zfs/dataset/encryption.ts';
-import { inheritedEncryption } from '../../../simulator/zfs/dataset/encryption-state.ts';
-import { parentName } from '../../../simulator/zfs/dataset/names.ts';
-import { setProperty } from '../../../simulator/zfs/dataset/set.ts';
-import type { Encryption } from '../../../simulator/zfs/dataset-types.ts';
-import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
+} from '#simulator/zfs/dataset/encryption.ts';
+import { inheritedEncryption } from '#simulator/zfs/dataset/encryption-state.ts';
+import { parentName } from '#simulator/zfs/dataset/names.ts';
+import { setProperty } from '#simulator/zfs/dataset/set.ts';
+import type { Encryption } from '#simulator/zfs/dataset-types.ts';
+import type { DatasetHandle } from '#simulator/zfs/views/dataset-handle.ts';
 import type { ProgramRun, Resume, Wait } from '../../types.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';

@@ -1,5 +1,5 @@
 /** `zfs list`. */
-import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
+import type { DatasetHandle } from '#simulator/zfs/views/dataset-handle.ts';
 import { syncProgram } from '../../sync-program.ts';
 import { type Column, fitColumns, listHeading, listRow, nativeColumn } from '../openzfs/columns.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';

@@ -1,8 +1,8 @@
 /** Loads an encryption root's key from its key location (zfs_crypto_load_key()). */
-import { type KeyRefusal, loadKey, loadKeyRefusal } from '../../../simulator/zfs/dataset/encryption.ts';
-import { datasetNamed, subtree } from '../../../simulator/zfs/dataset/lookup.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
+import { type KeyRefusal, loadKey, loadKeyRefusal } from '#simulator/zfs/dataset/encryption.ts';
+import { datasetNamed, subtree } from '#simulator/zfs/dataset/lookup.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import type { DatasetHandle } from '#simulator/zfs/views/dataset-handle.ts';
 import type { Resume, Wait } from '../../types.ts';
 import type { Invocation } from '../openzfs/invocation.ts';
 import { askForKey } from './key-material.ts';

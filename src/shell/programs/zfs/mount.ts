@@ -1,10 +1,10 @@
 /** `zfs mount`, `unmount`, `share`, `unshare`. */
-import { propertyValue } from '../../../simulator/zfs/dataset/effective.ts';
-import { mountBelow, mountDataset, unmountDataset } from '../../../simulator/zfs/dataset/mount.ts';
-import { mountsOf } from '../../../simulator/zfs/dataset/mounts.ts';
-import { importedPools } from '../../../simulator/zfs/pool-state.ts';
-import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
+import { propertyValue } from '#simulator/zfs/dataset/effective.ts';
+import { mountBelow, mountDataset, unmountDataset } from '#simulator/zfs/dataset/mount.ts';
+import { mountsOf } from '#simulator/zfs/dataset/mounts.ts';
+import { importedPools } from '#simulator/zfs/pool-state.ts';
+import { refusalText } from '#simulator/zfs/texts/dataset-refusal.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { ProgramRun } from '../../types.ts';

@@ -1,6 +1,6 @@
 /** Determines a new dataset's encryption: inherited from its parent or with its own key. */
-import { newEncryption } from '../../../simulator/zfs/dataset/encryption.ts';
-import type { Encryption } from '../../../simulator/zfs/dataset-types.ts';
+import { newEncryption } from '#simulator/zfs/dataset/encryption.ts';
+import type { Encryption } from '#simulator/zfs/dataset-types.ts';
 import type { Resume, Wait } from '../../types.ts';
 import type { Invocation } from '../openzfs/invocation.ts';
 import { askForKey, encryptionRefusalText } from './key-material.ts';

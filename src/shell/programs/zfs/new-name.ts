@@ -1,8 +1,8 @@
 /** Checks the name of a dataset that is about to be created. */
-import { parentName } from '../../../simulator/zfs/dataset/names.ts';
-import { datasetNameProblem } from '../../../simulator/zfs/names.ts';
-import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
+import { parentName } from '#simulator/zfs/dataset/names.ts';
+import { datasetNameProblem } from '#simulator/zfs/names.ts';
+import { poolByName, poolNameOf } from '#simulator/zfs/pool-state.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
 import type { Invocation } from '../openzfs/invocation.ts';
 import { nameProblemText } from '../openzfs/name-text.ts';
 

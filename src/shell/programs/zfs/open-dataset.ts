@@ -1,8 +1,8 @@
 /** Looks up the datasets, snapshots and bookmarks that a command names. */
-import { datasetNameProblem, type NamedType } from '../../../simulator/zfs/names.ts';
-import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
-import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
-import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
+import { datasetNameProblem, type NamedType } from '#simulator/zfs/names.ts';
+import { poolByName, poolNameOf } from '#simulator/zfs/pool-state.ts';
+import { refusalText } from '#simulator/zfs/texts/dataset-refusal.ts';
+import type { DatasetHandle } from '#simulator/zfs/views/dataset-handle.ts';
 import type { Invocation } from '../openzfs/invocation.ts';
 import { nameProblemText } from '../openzfs/name-text.ts';
 

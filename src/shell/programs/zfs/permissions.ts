@@ -1,9 +1,6 @@
 /** The help text of `zfs allow` and `unallow`, with its table of permissions. */
-import {
-  OTHER_PERMISSIONS,
-  SUBCOMMAND_PERMISSIONS,
-} from '../../../simulator/zfs/dataset/delegation-permissions.ts';
-import { datasetProperties } from '../../../simulator/zfs/dataset-property-table.ts';
+import { OTHER_PERMISSIONS, SUBCOMMAND_PERMISSIONS } from '#simulator/zfs/dataset/delegation-permissions.ts';
+import { datasetProperties } from '#simulator/zfs/dataset-property-table.ts';
 
 /** A line break that continues in the NOTES column. */
 const WRAP = '\n\t\t\t\t';

@@ -5,11 +5,11 @@ import {
   isUserQuota,
   isWrittenSince,
   ownerProperty,
-} from '../../../simulator/zfs/dataset-properties.ts';
-import { datasetProperties } from '../../../simulator/zfs/dataset-property-table.ts';
-import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
-import { nativeValue, nonNativeValue } from '../../../simulator/zfs/views/dataset-values.ts';
-import type { SourcedValue } from '../../../simulator/zfs/views/plain-value.ts';
+} from '#simulator/zfs/dataset-properties.ts';
+import { datasetProperties } from '#simulator/zfs/dataset-property-table.ts';
+import type { DatasetHandle } from '#simulator/zfs/views/dataset-handle.ts';
+import { nativeValue, nonNativeValue } from '#simulator/zfs/views/dataset-values.ts';
+import type { SourcedValue } from '#simulator/zfs/views/plain-value.ts';
 import { type Column, customColumn, nativeColumn } from '../openzfs/columns.ts';
 import type { Invocation } from '../openzfs/invocation.ts';
 import { type AccountContext, ownerName } from './accounts.ts';

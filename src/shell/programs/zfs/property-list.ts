@@ -1,6 +1,6 @@
 /** The footers of zfs usage texts: pointers to further help, or the list of properties. */
-import type { DatasetProperty } from '../../../simulator/zfs/dataset-property-kinds.ts';
-import { datasetProperties } from '../../../simulator/zfs/dataset-property-table.ts';
+import type { DatasetProperty } from '#simulator/zfs/dataset-property-kinds.ts';
+import { datasetProperties } from '#simulator/zfs/dataset-property-table.ts';
 
 export const FURTHER_READING =
   '\nFor the property list, run: zfs set|get\n' +

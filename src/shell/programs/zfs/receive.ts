@@ -1,13 +1,13 @@
 /** `zfs receive`. */
 
-import { appendContent, byteLength, sliceContent } from '../../../simulator/os/files/content.ts';
-import { releaseLocks } from '../../../simulator/os/locks.ts';
-import { nextTick, type StreamTransfer, sentBytes } from '../../../simulator/storage/transfer.ts';
-import { zfsLockName } from '../../../simulator/zfs/dataset/in-transfer.ts';
-import { isValidFor } from '../../../simulator/zfs/dataset/property-scope.ts';
-import { type ReceiveRequest, receiveStream } from '../../../simulator/zfs/stream/receive.ts';
-import { abortReceive } from '../../../simulator/zfs/stream/resume.ts';
-import { receivedText, receiveRefusalLines } from '../../../simulator/zfs/texts/receive.ts';
+import { appendContent, byteLength, sliceContent } from '#simulator/os/files/content.ts';
+import { releaseLocks } from '#simulator/os/locks.ts';
+import { nextTick, type StreamTransfer, sentBytes } from '#simulator/storage/transfer.ts';
+import { zfsLockName } from '#simulator/zfs/dataset/in-transfer.ts';
+import { isValidFor } from '#simulator/zfs/dataset/property-scope.ts';
+import { type ReceiveRequest, receiveStream } from '#simulator/zfs/stream/receive.ts';
+import { abortReceive } from '#simulator/zfs/stream/resume.ts';
+import { receivedText, receiveRefusalLines } from '#simulator/zfs/texts/receive.ts';
 import { limitedText } from '../../limits.ts';
 import type { ProgramStateOf } from '../../program-state.ts';
 import type { ProgramRun, Resume, Wait } from '../../types.ts';

@@ -1,6 +1,6 @@
 /** `zfs rewrite`. */
-import { mountAt } from '../../../simulator/zfs/dataset/mounts.ts';
-import { rewriteFile } from '../../../simulator/zfs/dataset/rewrite.ts';
+import { mountAt } from '#simulator/zfs/dataset/mounts.ts';
+import { rewriteFile } from '#simulator/zfs/dataset/rewrite.ts';
 import { isDirectory, listDirectory, realPath, statFile } from '../../files.ts';
 import { errorNumber, strerror } from '../../strerror.ts';
 import { syncProgram } from '../../sync-program.ts';

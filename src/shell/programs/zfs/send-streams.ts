@@ -1,28 +1,23 @@
 /** The three modes of `zfs send`: a single stream, a package of streams, and resuming an interrupted stream. */
-import { zfsLockName } from '../../../simulator/zfs/dataset/in-transfer.ts';
-import { importedPools } from '../../../simulator/zfs/pool-state.ts';
-import { encodeRecords } from '../../../simulator/zfs/stream/encode.ts';
-import { type PackageRequest, planPackage } from '../../../simulator/zfs/stream/package.ts';
-import { readToken } from '../../../simulator/zfs/stream/read-token.ts';
-import type { PackageRecord } from '../../../simulator/zfs/stream/records.ts';
-import { resolveResumeToken } from '../../../simulator/zfs/stream/resume.ts';
+import { zfsLockName } from '#simulator/zfs/dataset/in-transfer.ts';
+import { importedPools } from '#simulator/zfs/pool-state.ts';
+import { encodeRecords } from '#simulator/zfs/stream/encode.ts';
+import { type PackageRequest, planPackage } from '#simulator/zfs/stream/package.ts';
+import { readToken } from '#simulator/zfs/stream/read-token.ts';
+import type { PackageRecord } from '#simulator/zfs/stream/records.ts';
+import { resolveResumeToken } from '#simulator/zfs/stream/resume.ts';
 import {
   estimateStreamBytes,
   type SendJob,
   type SendSource,
   sendSnapshot,
-} from '../../../simulator/zfs/stream/send.ts';
-import type { SendRefusal } from '../../../simulator/zfs/stream/send-refusal.ts';
-import { resumeRefusalText, tokenLines, tokenProblemText } from '../../../simulator/zfs/texts/resume.ts';
-import {
-  packageWarningLines,
-  sendRefusalLines,
-  streamLine,
-  totalLine,
-} from '../../../simulator/zfs/texts/send.ts';
-import { syncPool } from '../../../simulator/zfs/txg.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
+} from '#simulator/zfs/stream/send.ts';
+import type { SendRefusal } from '#simulator/zfs/stream/send-refusal.ts';
+import { resumeRefusalText, tokenLines, tokenProblemText } from '#simulator/zfs/texts/resume.ts';
+import { packageWarningLines, sendRefusalLines, streamLine, totalLine } from '#simulator/zfs/texts/send.ts';
+import { syncPool } from '#simulator/zfs/txg.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import type { DatasetHandle } from '#simulator/zfs/views/dataset-handle.ts';
 import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import {
   DATASETS,

@@ -1,5 +1,5 @@
 /** `zfs send`, and `zfs redact`, which prepares a redacted send. */
-import { datasetNameProblem } from '../../../simulator/zfs/names.ts';
+import { datasetNameProblem } from '#simulator/zfs/names.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';

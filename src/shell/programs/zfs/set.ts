@@ -1,10 +1,10 @@
 /** `zfs set` and `inherit`. */
 
-import { setProperty } from '../../../simulator/zfs/dataset/set.ts';
-import { changeSnapshot } from '../../../simulator/zfs/dataset/snapshot.ts';
-import { findDatasetProperty, isUserProperty } from '../../../simulator/zfs/dataset-properties.ts';
-import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
-import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
+import { setProperty } from '#simulator/zfs/dataset/set.ts';
+import { changeSnapshot } from '#simulator/zfs/dataset/snapshot.ts';
+import { findDatasetProperty, isUserProperty } from '#simulator/zfs/dataset-properties.ts';
+import { refusalText } from '#simulator/zfs/texts/dataset-refusal.ts';
+import type { DatasetHandle } from '#simulator/zfs/views/dataset-handle.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';

@@ -1,8 +1,8 @@
 /** `zfs snapshot`, `rollback`, `bookmark`. */
-import { subtree } from '../../../simulator/zfs/dataset/lookup.ts';
-import { addBookmark, rollBack, takeSnapshots } from '../../../simulator/zfs/dataset/snapshot.ts';
-import { datasetNameProblem } from '../../../simulator/zfs/names.ts';
-import { refusalText, snapshotRefusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
+import { subtree } from '#simulator/zfs/dataset/lookup.ts';
+import { addBookmark, rollBack, takeSnapshots } from '#simulator/zfs/dataset/snapshot.ts';
+import { datasetNameProblem } from '#simulator/zfs/names.ts';
+import { refusalText, snapshotRefusalText } from '#simulator/zfs/texts/dataset-refusal.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';

@@ -1,7 +1,7 @@
 /** The order of `zfs list -s PROPERTY`. */
-import { findDatasetProperty } from '../../../simulator/zfs/dataset-properties.ts';
-import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
-import type { PlainValue } from '../../../simulator/zfs/views/plain-value.ts';
+import { findDatasetProperty } from '#simulator/zfs/dataset-properties.ts';
+import type { DatasetHandle } from '#simulator/zfs/views/dataset-handle.ts';
+import type { PlainValue } from '#simulator/zfs/views/plain-value.ts';
 import { compareDatasetNames } from './dataset-walk.ts';
 import { columnOf, columnValue } from './property-columns.ts';
 

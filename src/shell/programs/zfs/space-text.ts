@@ -1,7 +1,7 @@
 /** The table printed by `zfs userspace`, `groupspace` and `projectspace`. */
 
-import { nicebytes, nicenum } from '../../../simulator/zfs/texts/nicenum.ts';
-import type { OwnerKind, OwnerSpace } from '../../../simulator/zfs/views/owner-space.ts';
+import { nicebytes, nicenum } from '#simulator/zfs/texts/nicenum.ts';
+import type { OwnerKind, OwnerSpace } from '#simulator/zfs/views/owner-space.ts';
 
 export const FIELDS = ['type', 'name', 'used', 'quota', 'objused', 'objquota'] as const;
 export type Field = (typeof FIELDS)[number];

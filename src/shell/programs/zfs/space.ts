@@ -1,8 +1,8 @@
 /** `zfs userspace`, `groupspace`, `projectspace`. */
 
-import { mountAt } from '../../../simulator/zfs/dataset/mounts.ts';
-import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
-import { countedTree, type OwnerKind, ownerSpace } from '../../../simulator/zfs/views/owner-space.ts';
+import { mountAt } from '#simulator/zfs/dataset/mounts.ts';
+import type { DatasetHandle } from '#simulator/zfs/views/dataset-handle.ts';
+import { countedTree, type OwnerKind, ownerSpace } from '#simulator/zfs/views/owner-space.ts';
 import { realPath } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
 import { syncProgram } from '../../sync-program.ts';

@@ -1,6 +1,6 @@
 /** Validates property values from the command line and converts them to stored form. */
-import { parseDatasetProperty, type ValueContext } from '../../../simulator/zfs/dataset/property-value.ts';
-import { valueProblemText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
+import { parseDatasetProperty, type ValueContext } from '#simulator/zfs/dataset/property-value.ts';
+import { valueProblemText } from '#simulator/zfs/texts/dataset-refusal.ts';
 import type { Invocation } from '../openzfs/invocation.ts';
 import { ownerName } from './accounts.ts';
 import type { Assignments } from './property-arguments.ts';

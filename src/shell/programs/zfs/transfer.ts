@@ -1,17 +1,12 @@
 /** The time that `zfs send` and `zfs receive` take, and the locks that they hold meanwhile. */
 
-import { byteLength, sliceContent } from '../../../simulator/os/files/content.ts';
-import { addLocks, holdsLock, releaseLocks } from '../../../simulator/os/locks.ts';
-import { allocatePid } from '../../../simulator/os/units.ts';
-import { SSH_BYTES_PER_SECOND } from '../../../simulator/storage/speeds.ts';
-import {
-  nextTick,
-  type StreamTransfer,
-  sendProgressLine,
-  sentBytes,
-} from '../../../simulator/storage/transfer.ts';
-import { sendHoldTag } from '../../../simulator/zfs/dataset/in-transfer.ts';
-import { progressHeading } from '../../../simulator/zfs/texts/send.ts';
+import { byteLength, sliceContent } from '#simulator/os/files/content.ts';
+import { addLocks, holdsLock, releaseLocks } from '#simulator/os/locks.ts';
+import { allocatePid } from '#simulator/os/units.ts';
+import { SSH_BYTES_PER_SECOND } from '#simulator/storage/speeds.ts';
+import { nextTick, type StreamTransfer, sendProgressLine, sentBytes } from '#simulator/storage/transfer.ts';
+import { sendHoldTag } from '#simulator/zfs/dataset/in-transfer.ts';
+import { progressHeading } from '#simulator/zfs/texts/send.ts';
 import type { ProgramStateOf } from '../../program-state.ts';
 import type { ProgramRun } from '../../types.ts';
 import type { Invocation } from '../openzfs/invocation.ts';

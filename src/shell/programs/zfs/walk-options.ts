@@ -1,5 +1,5 @@
 /** Options shared by `zfs list` and `zfs get`: object types and recursion depth. */
-import type { NamedType } from '../../../simulator/zfs/names.ts';
+import type { NamedType } from '#simulator/zfs/names.ts';
 import type { LongOption } from '../getopt.ts';
 import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import type { Walk } from './dataset-walk.ts';

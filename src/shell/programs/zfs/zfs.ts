@@ -1,5 +1,5 @@
-import { datasetProperties } from '../../../simulator/zfs/dataset-property-table.ts';
-import { importedPools } from '../../../simulator/zfs/pool-state.ts';
+import { datasetProperties } from '#simulator/zfs/dataset-property-table.ts';
+import { importedPools } from '#simulator/zfs/pool-state.ts';
 import type { Process, Program } from '../../types.ts';
 import type { Subcommand, Tool } from '../openzfs/declaration.ts';
 import { openZfsProgram } from '../openzfs/program.ts';

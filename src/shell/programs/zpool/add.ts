@@ -1,4 +1,4 @@
-import { addVdevs as addToPool } from '../../../simulator/zfs/pool/add.ts';
+import { addVdevs as addToPool } from '#simulator/zfs/pool/add.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';

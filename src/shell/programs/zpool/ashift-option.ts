@@ -1,4 +1,4 @@
-import { ASHIFT_LIMITS } from '../../../simulator/zfs/pool-property-value.ts';
+import { ASHIFT_LIMITS } from '#simulator/zfs/pool-property-value.ts';
 import type { Invocation } from '../openzfs/invocation.ts';
 
 /**

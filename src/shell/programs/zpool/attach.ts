@@ -1,7 +1,7 @@
 /** `zpool attach` and `zpool replace`. */
-import { attachDevice } from '../../../simulator/zfs/pool/attach.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import { findVdev } from '../../../simulator/zfs/vdev/find.ts';
+import { attachDevice } from '#simulator/zfs/pool/attach.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { findVdev } from '#simulator/zfs/vdev/find.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
 import type { Invocation } from '../openzfs/invocation.ts';

@@ -1,7 +1,7 @@
 /** `zpool checkpoint`, `prefetch` and `ddtprune`. */
-import { discardCheckpoint, takeCheckpoint } from '../../../simulator/zfs/pool/checkpoint.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import { dedupStats } from '../../../simulator/zfs/views/dedup-stats.ts';
+import { discardCheckpoint, takeCheckpoint } from '#simulator/zfs/pool/checkpoint.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { dedupStats } from '#simulator/zfs/views/dedup-stats.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';

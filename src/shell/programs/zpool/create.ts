@@ -1,10 +1,10 @@
-import { withoutEncryption } from '../../../simulator/zfs/dataset/encryption.ts';
-import { mountDataset } from '../../../simulator/zfs/dataset/mount.ts';
-import { compatibleFeatures, newFeatures } from '../../../simulator/zfs/features.ts';
-import { poolNameProblem } from '../../../simulator/zfs/names.ts';
-import { createPool as makePool } from '../../../simulator/zfs/pool/create.ts';
-import { parsePoolProperty } from '../../../simulator/zfs/pool-property-value.ts';
-import type { VdevSpec } from '../../../simulator/zfs/vdev/spec.ts';
+import { withoutEncryption } from '#simulator/zfs/dataset/encryption.ts';
+import { mountDataset } from '#simulator/zfs/dataset/mount.ts';
+import { compatibleFeatures, newFeatures } from '#simulator/zfs/features.ts';
+import { poolNameProblem } from '#simulator/zfs/names.ts';
+import { createPool as makePool } from '#simulator/zfs/pool/create.ts';
+import { parsePoolProperty } from '#simulator/zfs/pool-property-value.ts';
+import type { VdevSpec } from '#simulator/zfs/vdev/spec.ts';
 import type { ProgramRun } from '../../types.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';

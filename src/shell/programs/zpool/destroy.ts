@@ -1,8 +1,8 @@
 /** `zpool destroy` and `zpool export`. */
-import { isPoolInTransfer } from '../../../simulator/zfs/dataset/in-transfer.ts';
-import { mountPool, unmountDataset } from '../../../simulator/zfs/dataset/mount.ts';
-import { destroyPool as endPool, exportPool } from '../../../simulator/zfs/pool/export.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
+import { isPoolInTransfer } from '#simulator/zfs/dataset/in-transfer.ts';
+import { mountPool, unmountDataset } from '#simulator/zfs/dataset/mount.ts';
+import { destroyPool as endPool, exportPool } from '#simulator/zfs/pool/export.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';

@@ -1,4 +1,4 @@
-import { detachDevice } from '../../../simulator/zfs/pool/detach.ts';
+import { detachDevice } from '#simulator/zfs/pool/detach.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';

@@ -1,18 +1,18 @@
 /** `zpool online`, `offline`, `clear`, `reopen`, `reguid`. */
 
-import { clearErrors, reopenPool } from '../../../simulator/zfs/pool/clear.ts';
+import { clearErrors, reopenPool } from '#simulator/zfs/pool/clear.ts';
 import {
   bringOnline,
   forceFault,
   type OnlineResult,
   takeOffline,
-} from '../../../simulator/zfs/pool/device-states.ts';
-import type { PoolResult } from '../../../simulator/zfs/pool/refusal.ts';
-import { changeGuid } from '../../../simulator/zfs/pool/reguid.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import { findVdev } from '../../../simulator/zfs/vdev/find.ts';
-import { vdevHealth } from '../../../simulator/zfs/vdev/state.ts';
-import type { VdevState } from '../../../simulator/zfs/vdev/types.ts';
+} from '#simulator/zfs/pool/device-states.ts';
+import type { PoolResult } from '#simulator/zfs/pool/refusal.ts';
+import { changeGuid } from '#simulator/zfs/pool/reguid.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { findVdev } from '#simulator/zfs/vdev/find.ts';
+import { vdevHealth } from '#simulator/zfs/vdev/state.ts';
+import type { VdevState } from '#simulator/zfs/vdev/types.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { forEachPoolWithHistory, logHistory } from '../openzfs/history.ts';

@@ -1,12 +1,12 @@
 /** Checks whether devices are already in use (`is_device_in_use()` of zpool_vdev.c). */
 
-import { findDisk, partitionName } from '../../../simulator/hardware/disks.ts';
-import type { Disk } from '../../../simulator/hardware/types.ts';
-import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
-import { deviceUse } from '../../../simulator/zfs/pool/labels.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import { findVdev } from '../../../simulator/zfs/vdev/find.ts';
-import type { DeviceSpec, VdevSpec } from '../../../simulator/zfs/vdev/spec.ts';
+import { findDisk, partitionName } from '#simulator/hardware/disks.ts';
+import type { Disk } from '#simulator/hardware/types.ts';
+import { blockDevice } from '#simulator/os/disks/block-devices.ts';
+import { deviceUse } from '#simulator/zfs/pool/labels.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { findVdev } from '#simulator/zfs/vdev/find.ts';
+import type { DeviceSpec, VdevSpec } from '#simulator/zfs/vdev/spec.ts';
 import { isBusy } from '../../block-devices/busy.ts';
 import { contentsOf } from '../../block-devices/contents.ts';
 import type { Invocation } from '../openzfs/invocation.ts';

@@ -1,10 +1,10 @@
 /** `zpool events`. */
 
-import { asctimeText, epochMsOf, wallTime } from '../../../simulator/os/wall-clock.ts';
-import type { KernelEvent } from '../../../simulator/zfs/kernel-event-types.ts';
-import { clearKernelEvents, kernelEvents } from '../../../simulator/zfs/kernel-events.ts';
-import { poolNameProblem } from '../../../simulator/zfs/names.ts';
-import { type EventPair, type EventValue, eventPairs } from '../../../simulator/zfs/views/event-pairs.ts';
+import { asctimeText, epochMsOf, wallTime } from '#simulator/os/wall-clock.ts';
+import type { KernelEvent } from '#simulator/zfs/kernel-event-types.ts';
+import { clearKernelEvents, kernelEvents } from '#simulator/zfs/kernel-events.ts';
+import { poolNameProblem } from '#simulator/zfs/names.ts';
+import { type EventPair, type EventValue, eventPairs } from '#simulator/zfs/views/event-pairs.ts';
 import type { ProgramRun } from '../../types.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import type { Invocation } from '../openzfs/invocation.ts';

@@ -1,11 +1,11 @@
 /** `zpool get`. */
-import { importedPools, poolByName } from '../../../simulator/zfs/pool-state.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import { findVdev, type PlacedVdev, placedVdevs } from '../../../simulator/zfs/vdev/find.ts';
-import { vdevName } from '../../../simulator/zfs/vdev/names.ts';
-import { findVdevProperty, vdevProperties } from '../../../simulator/zfs/vdev/properties.ts';
-import { vdevHealth } from '../../../simulator/zfs/vdev/state.ts';
-import { vdevValue } from '../../../simulator/zfs/views/vdev-values.ts';
+import { importedPools, poolByName } from '#simulator/zfs/pool-state.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { findVdev, type PlacedVdev, placedVdevs } from '#simulator/zfs/vdev/find.ts';
+import { vdevName } from '#simulator/zfs/vdev/names.ts';
+import { findVdevProperty, vdevProperties } from '#simulator/zfs/vdev/properties.ts';
+import { vdevHealth } from '#simulator/zfs/vdev/state.ts';
+import { vdevValue } from '#simulator/zfs/views/vdev-values.ts';
 import { syncProgram } from '../../sync-program.ts';
 import { type Column, fitColumns, nativeColumn } from '../openzfs/columns.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';

@@ -1,7 +1,7 @@
 /** `zpool history`. */
 
-import { clockText, dateText, wallTime } from '../../../simulator/os/wall-clock.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
+import { clockText, dateText, wallTime } from '#simulator/os/wall-clock.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import type { Invocation } from '../openzfs/invocation.ts';

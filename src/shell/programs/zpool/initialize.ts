@@ -1,12 +1,12 @@
 /** `zpool initialize` and `zpool trim`. Each runs a pass over the free space of devices. */
 
-import { changePass, type Pass, type PassRequest } from '../../../simulator/zfs/pool/passes.ts';
-import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';
-import { importedPools } from '../../../simulator/zfs/pool-state.ts';
-import { sizeProblem } from '../../../simulator/zfs/texts/size-check.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import { findVdev } from '../../../simulator/zfs/vdev/find.ts';
-import { poolLeaves } from '../../../simulator/zfs/vdev/tree.ts';
+import { changePass, type Pass, type PassRequest } from '#simulator/zfs/pool/passes.ts';
+import type { PoolRefusal } from '#simulator/zfs/pool/refusal.ts';
+import { importedPools } from '#simulator/zfs/pool-state.ts';
+import { sizeProblem } from '#simulator/zfs/texts/size-check.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { findVdev } from '#simulator/zfs/vdev/find.ts';
+import { poolLeaves } from '#simulator/zfs/vdev/tree.ts';
 import type { LongOption } from '../getopt.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';

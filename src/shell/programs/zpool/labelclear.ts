@@ -1,7 +1,7 @@
-import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
-import { clearLabelAt, type LabelUse, labelUse } from '../../../simulator/zfs/pool/labelclear.ts';
-import { isOpenedByPool } from '../../../simulator/zfs/pool/labels.ts';
-import { partitionPath } from '../../../simulator/zfs/vdev/names.ts';
+import { blockDevice } from '#simulator/os/disks/block-devices.ts';
+import { clearLabelAt, type LabelUse, labelUse } from '#simulator/zfs/pool/labelclear.ts';
+import { isOpenedByPool } from '#simulator/zfs/pool/labels.ts';
+import { partitionPath } from '#simulator/zfs/vdev/names.ts';
 import { rejectIfPresent } from '../../block-devices/operand.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';

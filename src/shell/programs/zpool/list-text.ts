@@ -1,7 +1,7 @@
 /** Rows of `zpool list -v`: vdevs below their pool. */
 
-import { findPoolProperty } from '../../../simulator/zfs/pool-properties.ts';
-import { nicebytes, nicenum } from '../../../simulator/zfs/texts/nicenum.ts';
+import { findPoolProperty } from '#simulator/zfs/pool-properties.ts';
+import { nicebytes, nicenum } from '#simulator/zfs/texts/nicenum.ts';
 import { type Column, nativeColumn } from '../openzfs/columns.ts';
 import type { StatsSection, VdevStats } from './vdev-stats.ts';
 

@@ -1,6 +1,6 @@
 /** `zpool list`. */
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import { poolTree } from '../../../simulator/zfs/views/pool-tree.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { poolTree } from '#simulator/zfs/views/pool-tree.ts';
 import { type Column, fitColumns, listHeading, listRow } from '../openzfs/columns.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { takeInterval } from '../openzfs/intervals.ts';

@@ -1,14 +1,10 @@
 /** Parses the property lists of `zpool list -o` and `zpool get` into columns. */
-import { isUserProperty } from '../../../simulator/zfs/dataset-properties.ts';
-import { featuresOf } from '../../../simulator/zfs/features.ts';
-import { findPoolProperty, poolProperties } from '../../../simulator/zfs/pool-properties.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import type { SourcedValue } from '../../../simulator/zfs/views/plain-value.ts';
-import {
-  nonNativePoolValue,
-  poolUserProperties,
-  poolValue,
-} from '../../../simulator/zfs/views/pool-values.ts';
+import { isUserProperty } from '#simulator/zfs/dataset-properties.ts';
+import { featuresOf } from '#simulator/zfs/features.ts';
+import { findPoolProperty, poolProperties } from '#simulator/zfs/pool-properties.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import type { SourcedValue } from '#simulator/zfs/views/plain-value.ts';
+import { nonNativePoolValue, poolUserProperties, poolValue } from '#simulator/zfs/views/pool-values.ts';
 import { type Column, customColumn, nativeColumn } from '../openzfs/columns.ts';
 import type { Invocation } from '../openzfs/invocation.ts';
 

@@ -1,10 +1,10 @@
 /** Pools and vdevs in the JSON of zpool. */
-import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import { isDevicePath } from '../../../simulator/zfs/vdev/names.ts';
-import type { VdevHealth } from '../../../simulator/zfs/vdev/state.ts';
-import type { AllocationClass, Vdev } from '../../../simulator/zfs/vdev/types.ts';
-import { poolStateName, stateName } from '../../../simulator/zfs/views/pool-tree.ts';
+import { blockDevice } from '#simulator/os/disks/block-devices.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { isDevicePath } from '#simulator/zfs/vdev/names.ts';
+import type { VdevHealth } from '#simulator/zfs/vdev/state.ts';
+import type { AllocationClass, Vdev } from '#simulator/zfs/vdev/types.ts';
+import { poolStateName, stateName } from '#simulator/zfs/views/pool-tree.ts';
 import type { Invocation } from '../openzfs/invocation.ts';
 import type { Json } from '../openzfs/json.ts';
 import { jsonNumber } from '../openzfs/property-json.ts';

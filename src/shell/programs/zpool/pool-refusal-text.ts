@@ -1,6 +1,6 @@
 /** The libzfs error messages for `zpool create` and `zpool add`. */
-import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';
-import { nicebytes } from '../../../simulator/zfs/texts/nicenum.ts';
+import type { PoolRefusal } from '#simulator/zfs/pool/refusal.ts';
+import { nicebytes } from '#simulator/zfs/texts/nicenum.ts';
 import { reasonText } from './refusal-text.ts';
 
 const MIN_DEVICE_BYTES = 64 * 1024 * 1024;

@@ -1,11 +1,11 @@
 /** Formats the layout that a pool would have, for the dry run (`-n`) of `zpool create` and `zpool add`. */
 
-import { layoutKeyword } from '../../../simulator/zfs/planner/format.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import { pathName, vdevName } from '../../../simulator/zfs/vdev/names.ts';
-import type { VdevSpec } from '../../../simulator/zfs/vdev/spec.ts';
-import { liveTopLevels } from '../../../simulator/zfs/vdev/tree.ts';
-import type { TopLevel, Vdev } from '../../../simulator/zfs/vdev/types.ts';
+import { layoutKeyword } from '#simulator/zfs/planner/format.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { pathName, vdevName } from '#simulator/zfs/vdev/names.ts';
+import type { VdevSpec } from '#simulator/zfs/vdev/spec.ts';
+import { liveTopLevels } from '#simulator/zfs/vdev/tree.ts';
+import type { TopLevel, Vdev } from '#simulator/zfs/vdev/types.ts';
 import { specDeviceName } from './spec-device-name.ts';
 
 const SECTIONS = [

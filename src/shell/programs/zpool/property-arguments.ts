@@ -1,11 +1,7 @@
 /** Parses zpool's `-o property=value` and performs the checks that precede all others (add_prop_list()). */
-import {
-  findDatasetProperty,
-  isUserProperty,
-  isUserQuota,
-} from '../../../simulator/zfs/dataset-properties.ts';
-import { findPoolProperty } from '../../../simulator/zfs/pool-properties.ts';
-import { findVdevProperty } from '../../../simulator/zfs/vdev/properties.ts';
+import { findDatasetProperty, isUserProperty, isUserQuota } from '#simulator/zfs/dataset-properties.ts';
+import { findPoolProperty } from '#simulator/zfs/pool-properties.ts';
+import { findVdevProperty } from '#simulator/zfs/vdev/properties.ts';
 import type { Invocation } from '../openzfs/invocation.ts';
 
 /** Property values by full name, in command-line order. */

@@ -1,6 +1,6 @@
 /** The lists of properties that usage texts of zpool end with. */
-import { poolProperties } from '../../../simulator/zfs/pool-properties.ts';
-import { vdevProperties } from '../../../simulator/zfs/vdev/properties.ts';
+import { poolProperties } from '#simulator/zfs/pool-properties.ts';
+import { vdevProperties } from '#simulator/zfs/vdev/properties.ts';
 import type { PropertyList } from '../openzfs/shape.ts';
 
 interface ListedProperty {

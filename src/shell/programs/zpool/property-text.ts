@@ -1,7 +1,7 @@
 /** The libzfs error messages for invalid pool property values. */
 
-import { ASHIFT_LIMITS, type PoolValueProblem } from '../../../simulator/zfs/pool-property-value.ts';
-import { sizeProblemText } from '../../../simulator/zfs/texts/size-problem.ts';
+import { ASHIFT_LIMITS, type PoolValueProblem } from '#simulator/zfs/pool-property-value.ts';
+import { sizeProblemText } from '#simulator/zfs/texts/size-problem.ts';
 import { isListed, NotSimulated } from '../../not-simulated.ts';
 
 /** Name patterns of the files in `/usr/share/zfs/compatibility.d`. */

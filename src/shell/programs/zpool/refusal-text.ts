@@ -1,5 +1,5 @@
 /** The reasons that libzfs prints after "cannot …:" when a pool operation fails. */
-import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';
+import type { PoolRefusal } from '#simulator/zfs/pool/refusal.ts';
 
 const UNSUPPORTED = 'operation not supported on this type of pool';
 const UNAVAILABLE = 'one or more devices is currently unavailable';

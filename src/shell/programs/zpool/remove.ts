@@ -1,9 +1,9 @@
-import { cancelRemoval } from '../../../simulator/zfs/pool/removal.ts';
-import { estimatedMappingBytes } from '../../../simulator/zfs/pool/removal-size.ts';
-import { removeDevice } from '../../../simulator/zfs/pool/remove.ts';
-import { nicenum } from '../../../simulator/zfs/texts/nicenum.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import { findVdev } from '../../../simulator/zfs/vdev/find.ts';
+import { cancelRemoval } from '#simulator/zfs/pool/removal.ts';
+import { estimatedMappingBytes } from '#simulator/zfs/pool/removal-size.ts';
+import { removeDevice } from '#simulator/zfs/pool/remove.ts';
+import { nicenum } from '#simulator/zfs/texts/nicenum.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { findVdev } from '#simulator/zfs/vdev/find.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
 import type { Invocation } from '../openzfs/invocation.ts';

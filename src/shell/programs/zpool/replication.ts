@@ -1,10 +1,10 @@
 /** Checks that new vdevs have the same redundancy as each other and as the pool (`check_replication()`). */
-import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import { type ReplicationGroup, replicationRefusals } from '../../../simulator/zfs/vdev/replication-level.ts';
-import { topLevelSpecs, type VdevSpec } from '../../../simulator/zfs/vdev/spec.ts';
-import { layoutOf, leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev/tree.ts';
-import type { TopLevel } from '../../../simulator/zfs/vdev/types.ts';
+import { blockDevice } from '#simulator/os/disks/block-devices.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { type ReplicationGroup, replicationRefusals } from '#simulator/zfs/vdev/replication-level.ts';
+import { topLevelSpecs, type VdevSpec } from '#simulator/zfs/vdev/spec.ts';
+import { layoutOf, leavesOf, liveTopLevels } from '#simulator/zfs/vdev/tree.ts';
+import type { TopLevel } from '#simulator/zfs/vdev/types.ts';
 import type { Invocation } from '../openzfs/invocation.ts';
 import { failWithForceHint } from './device-use.ts';
 import { poolMismatchText, replicationText } from './spec-text.ts';

@@ -4,8 +4,8 @@ import {
   type ScanRefusal,
   startScrub,
   stopScrub,
-} from '../../../simulator/zfs/scan.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
+} from '#simulator/zfs/scan.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { forEachPoolWithHistory } from '../openzfs/history.ts';

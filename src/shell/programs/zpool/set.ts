@@ -1,11 +1,11 @@
 /** `zpool set`. */
-import { compatibleFeatures, withEnabledFeatures } from '../../../simulator/zfs/features.ts';
-import { writeCacheFile } from '../../../simulator/zfs/pool/cache-file.ts';
-import { parsePoolProperty } from '../../../simulator/zfs/pool-property-value.ts';
-import { poolByName } from '../../../simulator/zfs/pool-state.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import { findVdev } from '../../../simulator/zfs/vdev/find.ts';
-import { changeSetting, parseVdevSetting } from '../../../simulator/zfs/vdev/settings.ts';
+import { compatibleFeatures, withEnabledFeatures } from '#simulator/zfs/features.ts';
+import { writeCacheFile } from '#simulator/zfs/pool/cache-file.ts';
+import { parsePoolProperty } from '#simulator/zfs/pool-property-value.ts';
+import { poolByName } from '#simulator/zfs/pool-state.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { findVdev } from '#simulator/zfs/vdev/find.ts';
+import { changeSetting, parseVdevSetting } from '#simulator/zfs/vdev/settings.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';

@@ -1,10 +1,10 @@
 /** Resolves the device names on a zpool command line (zpool_vdev.c). */
 
-import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
-import { normalise } from '../../../simulator/os/files/paths.ts';
-import { isAtLeast } from '../../../simulator/zfs/features.ts';
-import { resolveVdevSpecs } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
-import type { DeviceSpec, VdevSpec } from '../../../simulator/zfs/vdev/spec.ts';
+import { blockDevice } from '#simulator/os/disks/block-devices.ts';
+import { normalise } from '#simulator/os/files/paths.ts';
+import { isAtLeast } from '#simulator/zfs/features.ts';
+import { resolveVdevSpecs } from '#simulator/zfs/vdev/parse-vdev-spec.ts';
+import type { DeviceSpec, VdevSpec } from '#simulator/zfs/vdev/spec.ts';
 import { rejectIfPresent } from '../../block-devices/operand.ts';
 import { statFile } from '../../files.ts';
 import type { Invocation } from '../openzfs/invocation.ts';

@@ -1,7 +1,7 @@
 /** zpool's error messages for invalid vdev specifications and mismatched redundancy. */
 
-import type { SpecRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
-import type { ReplicationRefusal } from '../../../simulator/zfs/vdev/replication-level.ts';
+import type { SpecRefusal } from '#simulator/zfs/vdev/parse-vdev-spec.ts';
+import type { ReplicationRefusal } from '#simulator/zfs/vdev/replication-level.ts';
 
 const INVALID = 'invalid vdev specification';
 

@@ -1,9 +1,9 @@
-import { mountPool } from '../../../simulator/zfs/dataset/mount.ts';
-import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';
-import { chooseSplit, splitPool as makeSplit } from '../../../simulator/zfs/pool/split.ts';
-import { parsePoolProperty } from '../../../simulator/zfs/pool-property-value.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import { vdevName } from '../../../simulator/zfs/vdev/names.ts';
+import { mountPool } from '#simulator/zfs/dataset/mount.ts';
+import type { PoolRefusal } from '#simulator/zfs/pool/refusal.ts';
+import { chooseSplit, splitPool as makeSplit } from '#simulator/zfs/pool/split.ts';
+import { parsePoolProperty } from '#simulator/zfs/pool-property-value.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { vdevName } from '#simulator/zfs/vdev/names.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';

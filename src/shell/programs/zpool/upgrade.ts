@@ -5,10 +5,10 @@ import {
   featuresOf,
   isEnabled,
   withEnabledFeatures,
-} from '../../../simulator/zfs/features.ts';
-import type { Feature } from '../../../simulator/zfs/features-table.ts';
-import { importedPools } from '../../../simulator/zfs/pool-state.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
+} from '#simulator/zfs/features.ts';
+import type { Feature } from '#simulator/zfs/features-table.ts';
+import { importedPools } from '#simulator/zfs/pool-state.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';

@@ -1,7 +1,7 @@
 /** The vdevs of `zpool list -j -v`. */
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import type { AllocationClass } from '../../../simulator/zfs/vdev/types.ts';
-import { poolTree, type VdevView } from '../../../simulator/zfs/views/pool-tree.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import type { AllocationClass } from '#simulator/zfs/vdev/types.ts';
+import { poolTree, type VdevView } from '#simulator/zfs/views/pool-tree.ts';
 import type { Column } from '../openzfs/columns.ts';
 import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import type { Json } from '../openzfs/json.ts';

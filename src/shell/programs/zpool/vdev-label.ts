@@ -1,8 +1,8 @@
 /** Display names of vdevs in zpool listings. */
-import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
-import { diskPath, isDevicePath, vdevName } from '../../../simulator/zfs/vdev/names.ts';
-import type { Vdev } from '../../../simulator/zfs/vdev/types.ts';
-import type { PoolTree, VdevView } from '../../../simulator/zfs/views/pool-tree.ts';
+import { blockDevice } from '#simulator/os/disks/block-devices.ts';
+import { diskPath, isDevicePath, vdevName } from '#simulator/zfs/vdev/names.ts';
+import type { Vdev } from '#simulator/zfs/vdev/types.ts';
+import type { PoolTree, VdevView } from '#simulator/zfs/views/pool-tree.ts';
 import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 
 /** Returns a vdev's display name. `index` is its position in the pool or its parent. */

@@ -1,8 +1,8 @@
 /** Lines of `zpool list -v` and `zpool iostat -v`: the vdevs of a pool one by one, each class under its own heading. */
 
-import { type RawSpace, topLevelSpace } from '../../../simulator/zfs/space/space.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import { type PoolTree, stateName, type VdevView } from '../../../simulator/zfs/views/pool-tree.ts';
+import { type RawSpace, topLevelSpace } from '#simulator/zfs/space/space.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { type PoolTree, stateName, type VdevView } from '#simulator/zfs/views/pool-tree.ts';
 import type { Label } from './vdev-label.ts';
 
 /** The data for one row of a vdev listing. */

@@ -1,5 +1,5 @@
 /** `zpool sync` and `zpool wait`. */
-import { syncPool } from '../../../simulator/zfs/txg.ts';
+import { syncPool } from '#simulator/zfs/txg.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { takeInterval } from '../openzfs/intervals.ts';

@@ -1,9 +1,9 @@
 /** Waits for background activities of a pool to finish. */
-import { poolByGuid } from '../../../simulator/zfs/pool-state.ts';
-import { isRebuilding, isScanning } from '../../../simulator/zfs/scan.ts';
-import type { Pool } from '../../../simulator/zfs/types.ts';
-import { leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev/tree.ts';
-import type { Vdev } from '../../../simulator/zfs/vdev/types.ts';
+import { poolByGuid } from '#simulator/zfs/pool-state.ts';
+import { isRebuilding, isScanning } from '#simulator/zfs/scan.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { leavesOf, liveTopLevels } from '#simulator/zfs/vdev/tree.ts';
+import type { Vdev } from '#simulator/zfs/vdev/types.ts';
 import type { ProgramRun } from '../../types.ts';
 import type { Invocation } from '../openzfs/invocation.ts';
 

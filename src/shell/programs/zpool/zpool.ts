@@ -1,5 +1,5 @@
-import { importedPools } from '../../../simulator/zfs/pool-state.ts';
-import { leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev/tree.ts';
+import { importedPools } from '#simulator/zfs/pool-state.ts';
+import { leavesOf, liveTopLevels } from '#simulator/zfs/vdev/tree.ts';
 import type { Process, Program } from '../../types.ts';
 import type { Subcommand, Tool } from '../openzfs/declaration.ts';
 import { openZfsProgram } from '../openzfs/program.ts';

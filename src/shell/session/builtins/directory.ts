@@ -1,6 +1,6 @@
 /** The shell builtins `cd` and `pwd`. */
 
-import { normalise } from '../../../simulator/os/files/paths.ts';
+import { normalise } from '#simulator/os/files/paths.ts';
 import { exportVariable, getVariable } from '../../environment.ts';
 import { realPath, statFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';

@@ -2,8 +2,8 @@
  * Prepares the pages that the reader is about to open: the workbench that this page leads to, and the target of the
  * link that the reader points at. A workbench is prerendered where the browser can do that. The rest is prefetched.
  */
-import { isDataSaverOn } from '../../../widgets/ui/browser/data-saver.ts';
-import { idleAfter } from '../../../widgets/ui/browser/idle.ts';
+import { isDataSaverOn } from '#widgets/ui/browser/data-saver.ts';
+import { idleAfter } from '#widgets/ui/browser/idle.ts';
 import { prefetch } from './prefetch.ts';
 import { isWorkbench, PRERENDER, slugAt } from './rules.ts';
 

@@ -1,5 +1,5 @@
 /** Says which pages may run before they are opened. */
-import { splitLanguage } from '../../../i18n/language.ts';
+import { splitLanguage } from '#i18n/language.ts';
 
 /** The attribute that has the browser prerender a link's target. */
 export const PRERENDER = 'data-prerender';

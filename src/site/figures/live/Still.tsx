@@ -1,8 +1,8 @@
 /** A picture of the cast that does not move. It stands on a live figure's card, and has the same two layouts. */
 import type { ComponentChildren } from 'preact';
-import { Picture } from '../../../widgets/ui/drawings/cast/Picture.tsx';
-import { type Layout, WIDTHS } from '../../../widgets/ui/live-figure/figure.ts';
-import '../../../widgets/ui/live-figure/live-figure.css';
+import { Picture } from '#widgets/ui/drawings/cast/Picture.tsx';
+import { type Layout, WIDTHS } from '#widgets/ui/live-figure/figure.ts';
+import '#widgets/ui/live-figure/live-figure.css';
 import './figure-view.css';
 
 const LAYOUTS: readonly Layout[] = ['wide', 'narrow'];

@@ -1,12 +1,12 @@
 /** The frames of a live figure that the build draws: for print, for a page without scripts and for slides. */
-import { Picture } from '../../../widgets/ui/drawings/cast/Picture.tsx';
+import { Picture } from '#widgets/ui/drawings/cast/Picture.tsx';
 import {
   type Figure,
   type Layout,
   type Moment,
   type Setting,
   WIDTHS,
-} from '../../../widgets/ui/live-figure/figure.ts';
+} from '#widgets/ui/live-figure/figure.ts';
 import { HA_TIMEOUTS } from '../worked/failover-plan.ts';
 import { BothLayouts, Still } from './Still.tsx';
 

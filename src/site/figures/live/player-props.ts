@@ -1,6 +1,6 @@
 import type { AstroGlobal } from 'astro';
-import { toLang } from '../../../i18n/language.ts';
-import type { PlayerProps } from '../../../widgets/ui/live-figure/LiveFigure.tsx';
+import { toLang } from '#i18n/language.ts';
+import type { PlayerProps } from '#widgets/ui/live-figure/LiveFigure.tsx';
 import { withoutSlides } from '../../build/strip-slides.ts';
 import { HA_TIMEOUTS } from '../worked/failover-plan.ts';
 

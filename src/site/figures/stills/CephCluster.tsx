@@ -1,14 +1,14 @@
 /** Three nodes, each with a monitor and two OSDs. One storage lies across all of their disks. */
-import { POOL_SIZE } from '../../../course/models/architecture/ceph-model.ts';
-import { At } from '../../../widgets/ui/drawings/cast/At.tsx';
-import { Cable } from '../../../widgets/ui/drawings/cast/Cable.tsx';
-import { Disk, Order } from '../../../widgets/ui/drawings/cast/Disk.tsx';
-import type { Box, Route } from '../../../widgets/ui/drawings/cast/geometry.ts';
-import { Badge, Label } from '../../../widgets/ui/drawings/cast/Label.tsx';
-import { NetworkSwitch, Server } from '../../../widgets/ui/drawings/cast/Server.tsx';
-import { EmptyLot, Shop } from '../../../widgets/ui/drawings/cast/Shop.tsx';
-import { useLang } from '../../../widgets/ui/frame/lang.ts';
-import { type Layout, WIDTHS } from '../../../widgets/ui/live-figure/figure.ts';
+import { POOL_SIZE } from '#course/models/architecture/ceph-model.ts';
+import { At } from '#widgets/ui/drawings/cast/At.tsx';
+import { Cable } from '#widgets/ui/drawings/cast/Cable.tsx';
+import { Disk, Order } from '#widgets/ui/drawings/cast/Disk.tsx';
+import type { Box, Route } from '#widgets/ui/drawings/cast/geometry.ts';
+import { Badge, Label } from '#widgets/ui/drawings/cast/Label.tsx';
+import { NetworkSwitch, Server } from '#widgets/ui/drawings/cast/Server.tsx';
+import { EmptyLot, Shop } from '#widgets/ui/drawings/cast/Shop.tsx';
+import { useLang } from '#widgets/ui/frame/lang.ts';
+import { type Layout, WIDTHS } from '#widgets/ui/live-figure/figure.ts';
 import { figureTexts } from '../figure-texts.ts';
 import { Still } from '../live/Still.tsx';
 

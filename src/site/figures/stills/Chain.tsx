@@ -1,11 +1,11 @@
 /** Five parts in series, from the UPS to the shop, and a second switch in parallel with the first. */
-import { At } from '../../../widgets/ui/drawings/cast/At.tsx';
-import { type Point, pathThrough } from '../../../widgets/ui/drawings/cast/geometry.ts';
-import { Label } from '../../../widgets/ui/drawings/cast/Label.tsx';
-import { NetworkSwitch, Server } from '../../../widgets/ui/drawings/cast/Server.tsx';
-import { Shop } from '../../../widgets/ui/drawings/cast/Shop.tsx';
-import { useLang } from '../../../widgets/ui/frame/lang.ts';
-import { type Layout, WIDTHS } from '../../../widgets/ui/live-figure/figure.ts';
+import { At } from '#widgets/ui/drawings/cast/At.tsx';
+import { type Point, pathThrough } from '#widgets/ui/drawings/cast/geometry.ts';
+import { Label } from '#widgets/ui/drawings/cast/Label.tsx';
+import { NetworkSwitch, Server } from '#widgets/ui/drawings/cast/Server.tsx';
+import { Shop } from '#widgets/ui/drawings/cast/Shop.tsx';
+import { useLang } from '#widgets/ui/frame/lang.ts';
+import { type Layout, WIDTHS } from '#widgets/ui/live-figure/figure.ts';
 import { figureTexts } from '../figure-texts.ts';
 import { Still } from '../live/Still.tsx';
 import { chain } from '../worked/chain-values.ts';

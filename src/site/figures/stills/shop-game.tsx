@@ -1,12 +1,12 @@
 /** The game as a figure that the build can draw. The actions of a still are its moves. */
-import { type Game, partsIn } from '../../../course/models/shop-game/game.ts';
-import { playGame } from '../../../course/models/shop-game/play.ts';
-import { gameFrame } from '../../../widgets/figures/shop-game/frame.tsx';
-import { HEIGHTS } from '../../../widgets/figures/shop-game/layout.ts';
-import { gameTexts } from '../../../widgets/figures/shop-game/texts.ts';
-import { Label } from '../../../widgets/ui/drawings/cast/Label.tsx';
-import type { Figure, Frame, FrameInput } from '../../../widgets/ui/live-figure/figure.ts';
-import { momentAt } from '../../../widgets/ui/live-figure/time.ts';
+import { type Game, partsIn } from '#course/models/shop-game/game.ts';
+import { playGame } from '#course/models/shop-game/play.ts';
+import { gameFrame } from '#widgets/figures/shop-game/frame.tsx';
+import { HEIGHTS } from '#widgets/figures/shop-game/layout.ts';
+import { gameTexts } from '#widgets/figures/shop-game/texts.ts';
+import { Label } from '#widgets/ui/drawings/cast/Label.tsx';
+import type { Figure, Frame, FrameInput } from '#widgets/ui/live-figure/figure.ts';
+import { momentAt } from '#widgets/ui/live-figure/time.ts';
 
 function frame({ lang, layout, actions }: FrameInput): Frame {
   const parts = partsIn({ without: [] });

@@ -1,7 +1,7 @@
 /** Module 10: the space of three Ceph nodes with four SSDs each, and the memory that Ceph takes on each. */
-import { planDisks, TB } from '../../../course/models/cluster-planner/disks.ts';
-import { OSD_HEADROOM_PERCENT, planMemory } from '../../../course/models/cluster-planner/memory.ts';
-import { ASSUMPTIONS } from '../../../course/models/cluster-planner/needs.ts';
+import { planDisks, TB } from '#course/models/cluster-planner/disks.ts';
+import { OSD_HEADROOM_PERCENT, planMemory } from '#course/models/cluster-planner/memory.ts';
+import { ASSUMPTIONS } from '#course/models/cluster-planner/needs.ts';
 import { gibibytes, percent, terabytes } from './worked-value.ts';
 
 const needs = { ...ASSUMPTIONS, vms: 12, memoryGb: 200, dataTb: 6, rtoMinutes: 5, rpoMinutes: 0 };

@@ -3,9 +3,9 @@ import {
   parallelUnavailability,
   redundantUnavailability,
   seriesUnavailability,
-} from '../../../availability/combine.ts';
-import { downtimeIn, yearHours } from '../../../availability/downtime.ts';
-import { availabilityFromRepair } from '../../../availability/repair.ts';
+} from '#availability/combine.ts';
+import { downtimeIn, yearHours } from '#availability/downtime.ts';
+import { availabilityFromRepair } from '#availability/repair.ts';
 import { hours, minutes, percent, seconds } from './worked-value.ts';
 
 const MTTF_HOURS = 3 * yearHours.common;

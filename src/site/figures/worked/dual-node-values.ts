@@ -1,5 +1,5 @@
 /** Module 7: the duration of the first replication. */
-import { SSH_BYTES_PER_SECOND } from '../../../simulator/storage/speeds.ts';
+import { SSH_BYTES_PER_SECOND } from '#simulator/storage/speeds.ts';
 import { minutes } from './worked-value.ts';
 
 /** Returns the hours needed to copy the data over the network, ignoring overhead. */

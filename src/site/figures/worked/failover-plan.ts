@@ -1,9 +1,9 @@
 /** The HA manager's timeouts in seconds, taken from the simulator, and the boot time of the course's guests. */
-import { ACTIVE_ROUND_MS } from '../../../simulator/ha/live/rounds.ts';
-import { CLIENT_TIMEOUT_MS, DEVICE_TIMEOUT_MS } from '../../../simulator/ha/live/watchdog.ts';
-import { LOCK_LIFETIME_S, OFFLINE_DELAY_S } from '../../../simulator/ha/types.ts';
+import { ACTIVE_ROUND_MS } from '#simulator/ha/live/rounds.ts';
+import { CLIENT_TIMEOUT_MS, DEVICE_TIMEOUT_MS } from '#simulator/ha/live/watchdog.ts';
+import { LOCK_LIFETIME_S, OFFLINE_DELAY_S } from '#simulator/ha/types.ts';
 
-export { BOOT_SECONDS } from '../../../course/models/cluster/failover-seconds.ts';
+export { BOOT_SECONDS } from '#course/models/cluster/failover-seconds.ts';
 
 /** Seconds from the last watchdog update to the reset: the timeout of watchdog-mux plus that of the device. */
 const WATCHDOG_SECONDS = (CLIENT_TIMEOUT_MS + DEVICE_TIMEOUT_MS) / 1000;

@@ -1,6 +1,6 @@
 /** Lesson 2.1: one server, its MTTF and MTTR. */
-import { downtimeIn, yearHours } from '../../../availability/downtime.ts';
-import { availabilityFromRepair } from '../../../availability/repair.ts';
+import { downtimeIn, yearHours } from '#availability/downtime.ts';
+import { availabilityFromRepair } from '#availability/repair.ts';
 import { hours, percent } from './worked-value.ts';
 
 const MTTF_HOURS = 3 * yearHours.common;

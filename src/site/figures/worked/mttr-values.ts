@@ -1,8 +1,5 @@
 /** The downtime of a failover. */
-import {
-  FAILOVER_SECONDS,
-  PLANNED_FAILOVER_MINUTES,
-} from '../../../course/models/cluster/failover-seconds.ts';
+import { FAILOVER_SECONDS, PLANNED_FAILOVER_MINUTES } from '#course/models/cluster/failover-seconds.ts';
 import { BOOT_SECONDS } from './failover-plan.ts';
 import { minutes, plain } from './worked-value.ts';
 

@@ -1,6 +1,6 @@
 /** The data that a rebuild reads, and its duration. */
-import { TERABYTE } from '../../../availability/read-errors.ts';
-import { DISK_BYTES_PER_SECOND } from '../../../course/models/storage/rebuild.ts';
+import { TERABYTE } from '#availability/read-errors.ts';
+import { DISK_BYTES_PER_SECOND } from '#course/models/storage/rebuild.ts';
 import { hours, terabytes } from './worked-value.ts';
 
 const DISK_BYTES = 8 * TERABYTE;

@@ -1,6 +1,6 @@
 /** Module 3: the planner's figures for the factory, and the usable share of each cluster size. */
-import { planCluster } from '../../../course/models/cluster-planner/plan.ts';
-import { EXAMPLES } from '../../../widgets/explorables/availability/cluster-planner/settings.ts';
+import { planCluster } from '#course/models/cluster-planner/plan.ts';
+import { EXAMPLES } from '#widgets/explorables/availability/cluster-planner/settings.ts';
 import { minutes, percent, type WorkedValue } from './worked-value.ts';
 
 const { needs, options, replication } = planCluster(EXAMPLES.factory);

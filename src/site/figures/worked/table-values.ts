@@ -1,7 +1,7 @@
 /** Lesson 2.2: the availability table from the talk's slide, with other periods. */
-import { slideClasses } from '../../../availability/classes.ts';
-import { downtimeIn, unavailabilityFromDowntime } from '../../../availability/downtime.ts';
-import { fromAvailability } from '../../../availability/step.ts';
+import { slideClasses } from '#availability/classes.ts';
+import { downtimeIn, unavailabilityFromDowntime } from '#availability/downtime.ts';
+import { fromAvailability } from '#availability/step.ts';
 import { hours, minutes, percent, type WorkedValue } from './worked-value.ts';
 
 /** An example availability between two classes of the table. */

@@ -1,8 +1,8 @@
 /**
  * A number in a worked example. It is computed from the model, and formatted the same way wherever a lesson uses it.
  */
-import { fixedDecimals, formatNumber } from '../../../availability/notation/format-number.ts';
-import { type Lang, narrowNoBreakSpace, noBreakSpace } from '../../../i18n/language.ts';
+import { fixedDecimals, formatNumber } from '#availability/notation/format-number.ts';
+import { type Lang, narrowNoBreakSpace, noBreakSpace } from '#i18n/language.ts';
 
 export interface WorkedValue {
   readonly value: number;

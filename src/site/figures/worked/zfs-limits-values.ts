@@ -1,8 +1,8 @@
 /** Module 6: the usable capacity of six disks after padding, deflation and slop space. */
-import { blockAllocation, deflateRatio } from '../../../simulator/zfs/space/allocation.ts';
-import { poolSpace } from '../../../simulator/zfs/space/pool-space.ts';
-import { wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
-import type { Geometry, Layout } from '../../../simulator/zfs/vdev/layout.ts';
+import { blockAllocation, deflateRatio } from '#simulator/zfs/space/allocation.ts';
+import { poolSpace } from '#simulator/zfs/space/pool-space.ts';
+import { wholeDiskBytes } from '#simulator/zfs/vdev/device.ts';
+import type { Geometry, Layout } from '#simulator/zfs/vdev/layout.ts';
 import { terabytes, type WorkedValue } from './worked-value.ts';
 
 const [KIB, TIB] = [2 ** 10, 2 ** 40];

@@ -1,6 +1,6 @@
 /** Module 5: the memory and the disks of a ZFS node. */
-import { ARC_BASE_GB, installerArcGb } from '../../../course/models/cluster-planner/memory.ts';
-import { ASSUMPTIONS } from '../../../course/models/cluster-planner/needs.ts';
+import { ARC_BASE_GB, installerArcGb } from '#course/models/cluster-planner/memory.ts';
+import { ASSUMPTIONS } from '#course/models/cluster-planner/needs.ts';
 import { measuredValues } from './measured-values.ts';
 import { gibibytes, percent } from './worked-value.ts';
 

@@ -1,8 +1,8 @@
 /** Turns the click path of a guide's example into one with the reader's placeholders. */
-import { placeholdersIn } from '../../../course/how-to/fill-command.ts';
-import { EVERY_NODE, EXAMPLE_NAME, isGuestWord } from '../../../course/how-to/names.ts';
-import type { GuideValues } from '../../../course/how-to/schema.ts';
-import { fillText } from '../../../course/how-to/template.ts';
+import { placeholdersIn } from '#course/how-to/fill-command.ts';
+import { EVERY_NODE, EXAMPLE_NAME, isGuestWord } from '#course/how-to/names.ts';
+import type { GuideValues } from '#course/how-to/schema.ts';
+import { fillText } from '#course/how-to/template.ts';
 import type { ClickLine } from '../../sessions/click-lines.ts';
 
 interface Template {

@@ -1,8 +1,8 @@
 /** Shows the names that the reader has entered, such as a node's or a pool's, in the page's fields and placeholders. */
-import { markOf, shellWords, wordFor } from '../../../course/how-to/fill-command.ts';
-import { fieldNameOf } from '../../../course/how-to/names.ts';
-import { withPrefixLength } from '../../../course/how-to/read-names.ts';
-import { toLang } from '../../../i18n/language.ts';
+import { markOf, shellWords, wordFor } from '#course/how-to/fill-command.ts';
+import { fieldNameOf } from '#course/how-to/names.ts';
+import { withPrefixLength } from '#course/how-to/read-names.ts';
+import { toLang } from '#i18n/language.ts';
 import { guideTexts } from '../texts.ts';
 import { all, setAttribute, setText, showAll } from './dom.ts';
 import type { NameForm } from './form.ts';

@@ -7,16 +7,16 @@ import {
   namesOf,
   storageKey,
   subjectOf,
-} from '../../../course/how-to/incident.ts';
-import { withoutFutureTimes } from '../../../course/how-to/incident-changes.ts';
-import { itemsOf, probesOf, questionOfProbe } from '../../../course/how-to/outline.ts';
-import { namesAbout, partOf } from '../../../course/how-to/subject.ts';
+} from '#course/how-to/incident.ts';
+import { withoutFutureTimes } from '#course/how-to/incident-changes.ts';
+import { itemsOf, probesOf, questionOfProbe } from '#course/how-to/outline.ts';
+import { namesAbout, partOf } from '#course/how-to/subject.ts';
 import {
   readSessionStorage,
   readStorage,
   removeStorage,
   writeSessionStorage,
-} from '../../../widgets/ui/browser/web-storage.ts';
+} from '#widgets/ui/browser/web-storage.ts';
 import type { FormSetup } from './fields.ts';
 import type { EntryStore } from './store.ts';
 

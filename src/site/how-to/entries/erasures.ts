@@ -1,7 +1,7 @@
 /** Keeps what a button has erased in the tab, so that it can be brought back, also after a reload. */
-import { isObject, parseJson } from '../../../course/base/json.ts';
-import type { Entries } from '../../../course/how-to/incident.ts';
-import { readSessionStorage, writeSessionStorage } from '../../../widgets/ui/browser/web-storage.ts';
+import { isObject, parseJson } from '#course/base/json.ts';
+import type { Entries } from '#course/how-to/incident.ts';
+import { readSessionStorage, writeSessionStorage } from '#widgets/ui/browser/web-storage.ts';
 import { validEntries } from './store.ts';
 
 const KINDS = ['restarted', 'plan.restarted', 'plan.cleared', 'repeated'] as const;

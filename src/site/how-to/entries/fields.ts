@@ -1,10 +1,10 @@
 /** Describes, during the build, the fields in which a reader enters their own node, guest or pool names for a page's commands. */
 import * as z from 'zod/mini';
-import type { IncidentPage } from '../../../course/how-to/incident.ts';
-import { type NameRule, sharedKeyOf } from '../../../course/how-to/names.ts';
-import type { Question } from '../../../course/how-to/questions.ts';
-import { type GuideFile, nameSchema } from '../../../course/how-to/schema.ts';
-import { LANGUAGES, type Lang } from '../../../i18n/language.ts';
+import type { IncidentPage } from '#course/how-to/incident.ts';
+import { type NameRule, sharedKeyOf } from '#course/how-to/names.ts';
+import type { Question } from '#course/how-to/questions.ts';
+import { type GuideFile, nameSchema } from '#course/how-to/schema.ts';
+import { LANGUAGES, type Lang } from '#i18n/language.ts';
 
 export interface NameField extends NameRule {
   readonly name: string;

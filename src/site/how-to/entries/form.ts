@@ -1,5 +1,5 @@
 /** Holds the reader's names, answers and ticks for one page, and tells the page when they change. */
-import type { OwnNames } from '../../../course/how-to/fill-command.ts';
+import type { OwnNames } from '#course/how-to/fill-command.ts';
 import {
   type Entries,
   entriesInUse,
@@ -7,7 +7,7 @@ import {
   storageKey,
   type View,
   viewOf,
-} from '../../../course/how-to/incident.ts';
+} from '#course/how-to/incident.ts';
 import {
   awaitsName,
   type Clock,
@@ -16,13 +16,13 @@ import {
   withRestored,
   withSubjects,
   withValues,
-} from '../../../course/how-to/incident-changes.ts';
-import { isGuestWord } from '../../../course/how-to/names.ts';
-import { itemsOf } from '../../../course/how-to/outline.ts';
-import { changedOwners, withCaughtUp, withOwners } from '../../../course/how-to/owners.ts';
-import { type Answers, factsFrom } from '../../../course/how-to/questions.ts';
-import { guestTypeIn, ownerTypeIn, type Reading, readNames } from '../../../course/how-to/read-names.ts';
-import { namesAbout } from '../../../course/how-to/subject.ts';
+} from '#course/how-to/incident-changes.ts';
+import { isGuestWord } from '#course/how-to/names.ts';
+import { itemsOf } from '#course/how-to/outline.ts';
+import { changedOwners, withCaughtUp, withOwners } from '#course/how-to/owners.ts';
+import { type Answers, factsFrom } from '#course/how-to/questions.ts';
+import { guestTypeIn, ownerTypeIn, type Reading, readNames } from '#course/how-to/read-names.ts';
+import { namesAbout } from '#course/how-to/subject.ts';
 import { removeEarlier, takeOverEarlier } from './earlier-entries.ts';
 import { type Erasure, readErasures, type Snapshot, writeErasures } from './erasures.ts';
 import type { FormSetup } from './fields.ts';

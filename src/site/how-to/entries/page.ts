@@ -1,8 +1,8 @@
 /** The script of a page with commands for the reader's own machines: fields, placeholders and Copy buttons. */
-import { fillCommand, placeholdersIn } from '../../../course/how-to/fill-command.ts';
-import { fieldNameOf } from '../../../course/how-to/names.ts';
-import { copyText } from '../../../widgets/ui/frame/copy-text.ts';
-import { inRootLanguage } from '../../../widgets/ui/frame/page-path.ts';
+import { fillCommand, placeholdersIn } from '#course/how-to/fill-command.ts';
+import { fieldNameOf } from '#course/how-to/names.ts';
+import { copyText } from '#widgets/ui/frame/copy-text.ts';
+import { inRootLanguage } from '#widgets/ui/frame/page-path.ts';
 import { all, announce } from './dom.ts';
 import { CONTROLS, type Control, drawIssues, drawNames, issueOf, labelOf, text } from './draw.ts';
 import { NameForm } from './form.ts';

@@ -1,5 +1,5 @@
 /** Repeats a command's fields right below it, so that the reader does not lose their place in the guide. */
-import { fieldNameOf } from '../../../course/how-to/names.ts';
+import { fieldNameOf } from '#course/how-to/names.ts';
 import { all, announce } from './dom.ts';
 import { CONTROLS, type Control, text } from './draw.ts';
 

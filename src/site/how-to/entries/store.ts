@@ -4,14 +4,10 @@
  * - `plan` (a guide that is planned beforehand): in the tab, in `sessionStorage`, and on request also on the device;
  * - `names` (any other page with commands): only in the tab.
  */
-import { isObject, parseJson } from '../../../course/base/json.ts';
-import type { Entries, Entry, IncidentPage } from '../../../course/how-to/incident.ts';
-import { localSlot, StoredDocument } from '../../../widgets/ui/browser/stored-document.ts';
-import {
-  readSessionStorage,
-  removeStorage,
-  writeSessionStorage,
-} from '../../../widgets/ui/browser/web-storage.ts';
+import { isObject, parseJson } from '#course/base/json.ts';
+import type { Entries, Entry, IncidentPage } from '#course/how-to/incident.ts';
+import { localSlot, StoredDocument } from '#widgets/ui/browser/stored-document.ts';
+import { readSessionStorage, removeStorage, writeSessionStorage } from '#widgets/ui/browser/web-storage.ts';
 
 const VERSION = 1;
 

@@ -8,9 +8,9 @@
  * - `.guide-cases` and `.guide-pending`: `GuideCases`. `.guide-outline`: `Overview`.
  * - `data-confirms` and `data-option`: `Confirm`. `data-guard`: `build/guide-source.ts`.
  */
-import { itemsOf, probesOf, stepsOf } from '../../../course/how-to/outline.ts';
-import type { GuideState, PartState } from '../../../course/how-to/state.ts';
-import { isInVerification, namesAbout } from '../../../course/how-to/subject.ts';
+import { itemsOf, probesOf, stepsOf } from '#course/how-to/outline.ts';
+import type { GuideState, PartState } from '#course/how-to/state.ts';
+import { isInVerification, namesAbout } from '#course/how-to/subject.ts';
 import { all, setAttribute, setText, showAll } from '../entries/dom.ts';
 import { labelOf, text } from '../entries/draw.ts';
 import type { NameForm } from '../entries/form.ts';

@@ -1,6 +1,6 @@
 /** The script of a how-to guide's page: it stores the reader's answers and ticks, and redraws the guide after each. */
-import { DONE, probesOf } from '../../../course/how-to/outline.ts';
-import { guideState, nextPart } from '../../../course/how-to/state.ts';
+import { DONE, probesOf } from '#course/how-to/outline.ts';
+import { guideState, nextPart } from '#course/how-to/state.ts';
 import { markCurrentSection } from '../../page/on-this-page.ts';
 import { all, setText } from '../entries/dom.ts';
 import { text } from '../entries/draw.ts';

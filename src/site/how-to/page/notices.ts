@@ -1,6 +1,6 @@
 /** Tells the reader what is stored: entries from before or for another subject, a failed save, and changes from another tab. */
-import { UNKNOWN_TIME } from '../../../course/how-to/incident.ts';
-import { itemsOf } from '../../../course/how-to/outline.ts';
+import { UNKNOWN_TIME } from '#course/how-to/incident.ts';
+import { itemsOf } from '#course/how-to/outline.ts';
 import { all, setText, showAll } from '../entries/dom.ts';
 import { labelOf, text } from '../entries/draw.ts';
 import type { NameForm } from '../entries/form.ts';

@@ -1,5 +1,5 @@
 /** The buttons that repeat a guide for the next node, guest or disk. */
-import { type GuideState, nextPart } from '../../../course/how-to/state.ts';
+import { type GuideState, nextPart } from '#course/how-to/state.ts';
 import { all, announce, setText } from '../entries/dom.ts';
 import { text } from '../entries/draw.ts';
 import type { NameForm } from '../entries/form.ts';

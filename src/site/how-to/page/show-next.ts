@@ -1,6 +1,6 @@
 /** After an answer or a tick: brings what comes next into view, and tells a screen reader what has changed. */
-import { type Outline, stepsOf } from '../../../course/how-to/outline.ts';
-import { type GuideState, nextPart } from '../../../course/how-to/state.ts';
+import { type Outline, stepsOf } from '#course/how-to/outline.ts';
+import { type GuideState, nextPart } from '#course/how-to/state.ts';
 import { all, announce } from '../entries/dom.ts';
 import { text } from '../entries/draw.ts';
 import { partAt, titleOf } from './draw.ts';

@@ -4,9 +4,9 @@
  */
 import de from '#content/i18n/assignment.de.json' with { type: 'json' };
 import en from '#content/i18n/assignment.en.json' with { type: 'json' };
-import type { AssignedTask } from '../../../course/assignment/assignment.ts';
-import { type Lang, LOCALES } from '../../../i18n/language.ts';
-import { textsFor } from '../../../i18n/texts.ts';
+import type { AssignedTask } from '#course/assignment/assignment.ts';
+import { type Lang, LOCALES } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 
 export const assignmentTexts = (lang: Lang) => textsFor(lang, { de, en });
 

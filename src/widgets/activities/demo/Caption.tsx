@@ -1,8 +1,8 @@
 /** The demo's caption: one sentence on the current step or, once it has run, on its result. */
 
 import type { RenderableProps } from 'preact';
-import { spanText } from '../../../i18n/duration.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { spanText } from '#i18n/duration.ts';
+import type { Lang } from '#i18n/language.ts';
 import { announceChanges } from '../../ui/announce/announced.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';

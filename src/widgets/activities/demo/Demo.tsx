@@ -3,7 +3,7 @@
  * time and operate the cluster.
  */
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { type DemoPlan, playingOrder } from '../../../course/demo/plan.ts';
+import { type DemoPlan, playingOrder } from '#course/demo/plan.ts';
 import { isParsing, whenParsed } from '../../ui/browser/parsing.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { linkWith, partInAddress, revertAddress } from '../../ui/frame/address.ts';

@@ -2,10 +2,10 @@
  * Shows the downtime and data loss of the demo's power cut, with the viewer's bet (an earlier guess at these figures
  * for a two-node cluster), what the downtime consisted of, and the worst-case loss.
  */
-import { formatDuration } from '../../../availability/notation/duration.ts';
-import { lossKind } from '../../../course/demo/loss-kind.ts';
-import type { PowerCut } from '../../../course/exercise/facts/power-cut.ts';
-import { spanText } from '../../../i18n/duration.ts';
+import { formatDuration } from '#availability/notation/duration.ts';
+import { lossKind } from '#course/demo/loss-kind.ts';
+import type { PowerCut } from '#course/exercise/facts/power-cut.ts';
+import { spanText } from '#i18n/duration.ts';
 import { usePlacedBet } from '../../study/bet/usePlacedBet.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { demoTexts } from './texts.ts';

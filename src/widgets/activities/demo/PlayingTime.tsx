@@ -1,6 +1,6 @@
 /** The player's elapsed and total time, and its speed. */
 import { useEffect } from 'preact/hooks';
-import { separators } from '../../../i18n/language.ts';
+import { separators } from '#i18n/language.ts';
 import { readStorage, writeStorage } from '../../ui/browser/web-storage.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { type PlayerProps, useElapsedMs } from './controls.ts';

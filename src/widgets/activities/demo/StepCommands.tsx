@@ -1,5 +1,5 @@
-import { typedCommands } from '../../../course/demo/typed-commands.ts';
-import type { Step } from '../../../course/exercise/exercise.ts';
+import { typedCommands } from '#course/demo/typed-commands.ts';
+import type { Step } from '#course/exercise/exercise.ts';
 
 /**
  * Lists the commands of a demo step, each with its host. Each word has its own element, so that lines do not wrap at

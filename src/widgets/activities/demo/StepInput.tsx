@@ -1,5 +1,5 @@
 /** Shows a step's commands or click path, and the switch between the two input modes. */
-import type { Step } from '../../../course/exercise/exercise.ts';
+import type { Step } from '#course/exercise/exercise.ts';
 import { InputModeSwitch } from '../../workbench/InputModeSwitch.tsx';
 import type { InputMode } from '../../workbench/input-mode.ts';
 import type { ControlProps } from './controls.ts';

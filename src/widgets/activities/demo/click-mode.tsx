@@ -1,17 +1,17 @@
 /** Bundles the code that the demo needs to play in the web interface into one lazily loaded chunk. */
 
 import { useMemo } from 'preact/hooks';
-import { stepMoves } from '../../../course/demo/clicked-step.ts';
-import type { Step } from '../../../course/exercise/exercise.ts';
-import type { ShellReason } from '../../../course/web-interface/shell-reasons.ts';
-import type { Lang } from '../../../i18n/language.ts';
-import type { ShellWorld } from '../../../shell/types.ts';
+import { stepMoves } from '#course/demo/clicked-step.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import type { ShellReason } from '#course/web-interface/shell-reasons.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { ShellWorld } from '#shell/types.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
 import { describePath } from '../../workbench/click-path/describe.ts';
 import { clickPathTexts } from '../../workbench/click-path/texts.ts';
 
-export { clickedInstructions, viewAfter, viewBefore } from '../../../course/demo/clicked-step.ts';
+export { clickedInstructions, viewAfter, viewBefore } from '#course/demo/clicked-step.ts';
 export { clickTargetOf } from '../../workbench/web-interface/click-target.ts';
 
 /** Returns the text that explains why a step needs the shell instead of the web interface. */

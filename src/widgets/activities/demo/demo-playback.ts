@@ -3,9 +3,9 @@
  * result does not depend on typing speed, pauses or jumps.
  */
 import { batch, effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
-import type { DemoPlan } from '../../../course/demo/plan.ts';
-import type { DemoPlayer, PlayerSnapshot } from '../../../course/demo/player.ts';
-import type { Step } from '../../../course/exercise/exercise.ts';
+import type { DemoPlan } from '#course/demo/plan.ts';
+import type { DemoPlayer, PlayerSnapshot } from '#course/demo/player.ts';
+import type { Step } from '#course/exercise/exercise.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';
 import type { HasTime } from '../../workbench/scene/page-clock.ts';

@@ -1,8 +1,8 @@
 /** Infers the current step of the demo for a link that holds only the recorded inputs and no position in the script. */
-import type { Step } from '../../../course/exercise/exercise.ts';
-import { formatFault } from '../../../course/script/directives.ts';
-import type { ShellWorld } from '../../../shell/types.ts';
-import type { Input } from '../../../simulator/kernel/types.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import { formatFault } from '#course/script/directives.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import type { DemoPosition } from './position-link.ts';
 
 /**

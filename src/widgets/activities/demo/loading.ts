@@ -3,10 +3,10 @@
  * shell's programs have loaded.
  */
 import { useEffect, useLayoutEffect } from 'preact/hooks';
-import { playingOrder } from '../../../course/demo/plan.ts';
-import type { Step } from '../../../course/exercise/exercise.ts';
-import type { Start } from '../../../course/start/start.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { playingOrder } from '#course/demo/plan.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import type { Start } from '#course/start/start.ts';
+import type { Lang } from '#i18n/language.ts';
 import { isDataSaverOn } from '../../ui/browser/data-saver.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';

@@ -1,14 +1,14 @@
 /** The demo's playback status, and the layout and messages derived from it. */
 
-import type { DemoLayout } from '../../../course/demo/plan.ts';
-import type { HandBackResult, PlayerSnapshot, PlayerState } from '../../../course/demo/player.ts';
-import { typedCommands } from '../../../course/demo/typed-commands.ts';
-import type { Step } from '../../../course/exercise/exercise.ts';
-import type { PowerCut } from '../../../course/exercise/facts/power-cut.ts';
-import type { ScriptFailure } from '../../../course/script/run.ts';
-import type { ShellReason } from '../../../course/web-interface/shell-reasons.ts';
-import { inLanguage, type Lang, LOCALES } from '../../../i18n/language.ts';
-import type { Texts } from '../../../i18n/texts.ts';
+import type { DemoLayout } from '#course/demo/plan.ts';
+import type { HandBackResult, PlayerSnapshot, PlayerState } from '#course/demo/player.ts';
+import { typedCommands } from '#course/demo/typed-commands.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import type { PowerCut } from '#course/exercise/facts/power-cut.ts';
+import type { ScriptFailure } from '#course/script/run.ts';
+import type { ShellReason } from '#course/web-interface/shell-reasons.ts';
+import { inLanguage, type Lang, LOCALES } from '#i18n/language.ts';
+import type { Texts } from '#i18n/texts.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';
 import type { DemoText } from './texts.ts';
 

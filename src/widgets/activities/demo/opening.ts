@@ -3,7 +3,7 @@
  * `step:plug,phase:done,form:click,version:short`.
  */
 import lists from 'virtual:exercise-demo-lists';
-import { chosenIndexes, type DemoPlan } from '../../../course/demo/plan.ts';
+import { chosenIndexes, type DemoPlan } from '#course/demo/plan.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { type PlaybackStatus, shownIndex } from './model.ts';
 import type { OutlineStep } from './outline.ts';

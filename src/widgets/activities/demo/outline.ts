@@ -1,5 +1,5 @@
 /** An outline of the script as plain data, for the caption and seek bar before the simulator has loaded. */
-import type { Step } from '../../../course/exercise/exercise.ts';
+import type { Step } from '#course/exercise/exercise.ts';
 
 export type OutlineStep = Pick<Step, 'id' | 'title' | 'task' | 'chapter'>;
 

@@ -1,7 +1,7 @@
 /** The live demo's plan (steps and layouts) for the deck in this window. */
 import lists from 'virtual:exercise-demo-lists';
 import { signal } from '@preact/signals';
-import { type DemoPlan, planOfDeck } from '../../../course/demo/plan.ts';
+import { type DemoPlan, planOfDeck } from '#course/demo/plan.ts';
 
 /** The demo plan of a custom deck, set once that deck has been read. */
 export const customDemoPlan = signal<DemoPlan | undefined>(undefined);

@@ -1,6 +1,6 @@
 /** Performs the demo's script in real time: holds captions, shows cues, and advances the cluster's clock. */
 import { type Signal, signal } from '@preact/signals';
-import { type DemoPlayer, POLL_MS } from '../../../course/demo/player.ts';
+import { type DemoPlayer, POLL_MS } from '#course/demo/player.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { type Phase, shownIndex } from './model.ts';
 import { readingMs, TIME_LAPSE } from './playing-time.ts';

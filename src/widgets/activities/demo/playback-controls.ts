@@ -3,7 +3,7 @@
  * loading are queued.
  */
 import { type Signal, signal } from '@preact/signals';
-import type { DemoPlan } from '../../../course/demo/plan.ts';
+import type { DemoPlan } from '#course/demo/plan.ts';
 import type { DemoPlayback } from './demo-playback.ts';
 import { isLoading, isOffScript, shownIndex } from './model.ts';
 import type { SeekTarget } from './timeline.ts';

@@ -2,8 +2,8 @@
  * How long each part of the demo takes to play at normal speed. The player and the build, which measures the steps for
  * the seek bar, both use these times.
  */
-import type { Instruction } from '../../../course/demo/instruction.ts';
-import type { Step } from '../../../course/exercise/exercise.ts';
+import type { Instruction } from '#course/demo/instruction.ts';
+import type { Step } from '#course/exercise/exercise.ts';
 
 /** How many times faster than real time the cluster's clock runs while a step waits for it. */
 export const TIME_LAPSE = 10;

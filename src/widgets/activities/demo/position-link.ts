@@ -2,9 +2,9 @@
  * Encodes the demo's position in its script as link fields that accompany the recorded run:
  * `step:plug,phase:done,marks:…`. A mark is the point in the run at which a step begins.
  */
-import type { PlayerSnapshot, StepMark } from '../../../course/demo/player.ts';
-import type { Step } from '../../../course/exercise/exercise.ts';
-import type { RunMark } from '../../../course/script/target.ts';
+import type { PlayerSnapshot, StepMark } from '#course/demo/player.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import type { RunMark } from '#course/script/target.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';
 import { type Phase, type PlaybackStatus, shownIndex } from './model.ts';

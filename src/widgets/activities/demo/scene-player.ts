@@ -2,8 +2,8 @@
  * Creates a `DemoPlayer` for a scene (a page's simulated cluster) and aligns it with the inputs that the scene has
  * already received.
  */
-import { DemoPlayer } from '../../../course/demo/player.ts';
-import type { Step } from '../../../course/exercise/exercise.ts';
+import { DemoPlayer } from '#course/demo/player.ts';
+import type { Step } from '#course/exercise/exercise.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { scriptTargetOf } from '../../workbench/scene/script-target.ts';

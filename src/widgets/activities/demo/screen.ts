@@ -1,12 +1,12 @@
 /** Displays the demo player's actions in the terminal and the web interface, and determines how long each takes. */
 import { type Signal, signal } from '@preact/signals';
-import type { Cue } from '../../../course/demo/instruction.ts';
-import type { ClickedForm } from '../../../course/demo/player.ts';
-import { typedCommands } from '../../../course/demo/typed-commands.ts';
-import type { Step } from '../../../course/exercise/exercise.ts';
-import { NEW_BROWSER } from '../../../course/web-interface/browser.ts';
-import type { ShellReason } from '../../../course/web-interface/shell-reasons.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import type { Cue } from '#course/demo/instruction.ts';
+import type { ClickedForm } from '#course/demo/player.ts';
+import { typedCommands } from '#course/demo/typed-commands.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import { NEW_BROWSER } from '#course/web-interface/browser.ts';
+import type { ShellReason } from '#course/web-interface/shell-reasons.ts';
+import type { Lang } from '#i18n/language.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { browserOf, type SceneBrowser, showTab } from '../../workbench/browser.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';

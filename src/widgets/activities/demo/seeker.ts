@@ -1,7 +1,7 @@
 /** Moves a demo to the start of a step: from a snapshot prepared at build time if possible, and otherwise by replay. */
-import type { DemoPlayer } from '../../../course/demo/player.ts';
-import { type PreparedStep, unpackStep } from '../../../course/demo/prepared-step.ts';
-import { isSameStart } from '../../../course/start/start.ts';
+import type { DemoPlayer } from '#course/demo/player.ts';
+import { type PreparedStep, unpackStep } from '#course/demo/prepared-step.ts';
+import { isSameStart } from '#course/start/start.ts';
 import {
   type ClusterScene,
   hasAllPrograms,

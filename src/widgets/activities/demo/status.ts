@@ -1,6 +1,6 @@
-import type { PlayerSnapshot } from '../../../course/demo/player.ts';
-import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';
-import type { ShellWorld } from '../../../shell/types.ts';
+import type { PlayerSnapshot } from '#course/demo/player.ts';
+import { measurePowerCut } from '#course/exercise/facts/power-cut.ts';
+import type { ShellWorld } from '#shell/types.ts';
 import { type Phase, type PlaybackStatus, shownIndex } from './model.ts';
 
 /** Derives the position and the results that the page shows. `seekTarget` is the step of a seek in progress. */

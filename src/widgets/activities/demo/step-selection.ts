@@ -1,5 +1,5 @@
-import { type DemoPlan, playingOrder, stepsToPlay } from '../../../course/demo/plan.ts';
-import type { Step } from '../../../course/exercise/exercise.ts';
+import { type DemoPlan, playingOrder, stepsToPlay } from '#course/demo/plan.ts';
+import type { Step } from '#course/exercise/exercise.ts';
 import type { DemoPlaybackOptions } from './demo-playback-options.ts';
 
 /** The steps of a demo that a page shows. The others run instantly. */

@@ -1,5 +1,5 @@
 /** Places the shown steps on the demo's playing time, and converts between that time and a position in the script. */
-import { minuteClockText } from '../../../i18n/duration.ts';
+import { minuteClockText } from '#i18n/duration.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';
 import { type PlaybackStatus, shownIndex } from './model.ts';
 import { type ShownStep, stepAt } from './outline.ts';

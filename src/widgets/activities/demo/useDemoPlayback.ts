@@ -1,7 +1,7 @@
 /** Loads the demo script and connects it to its scene (the page's simulated cluster). */
 import { useSignal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import type { DemoPlan } from '../../../course/demo/plan.ts';
+import type { DemoPlan } from '#course/demo/plan.ts';
 import { partInAddress } from '../../ui/frame/address.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { useModule } from '../../ui/frame/useModule.ts';

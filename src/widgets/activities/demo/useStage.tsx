@@ -1,7 +1,7 @@
 /** Assembles the live demo's stage, the simplified view that replaces the workbench's panes while the script runs. */
 import type { ComponentChildren } from 'preact';
 import { useCallback } from 'preact/hooks';
-import type { DemoLayout } from '../../../course/demo/plan.ts';
+import type { DemoLayout } from '#course/demo/plan.ts';
 import { LetteredAnswers } from '../../study/pictures/LetteredAnswers.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { ClusterPicture } from '../../workbench/picture/ClusterPicture.tsx';

@@ -1,6 +1,6 @@
 /** Notices when the viewer, and not the script, changes the demo's cluster. */
-import type { PlayerSnapshot } from '../../../course/demo/player.ts';
-import type { RunMark } from '../../../course/script/target.ts';
+import type { PlayerSnapshot } from '#course/demo/player.ts';
+import type { RunMark } from '#course/script/target.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { speedOf } from '../../workbench/speed.ts';
 

@@ -3,7 +3,7 @@
  * the debrief.
  */
 import { useId } from 'preact/hooks';
-import type { Incident } from '../../../course/drill/incident.ts';
+import type { Incident } from '#course/drill/incident.ts';
 import { AnswerCard } from '../../study/quiz/AnswerCard.tsx';
 import { useRequiredChoice } from '../../study/quiz/useRequiredChoice.ts';
 import { Button } from '../../ui/controls/Button.tsx';

@@ -3,9 +3,9 @@
  * URL and loads that incident.
  */
 import { useEffect, useState } from 'preact/hooks';
-import { type DrillCase, parseCase } from '../../../course/drill/case-number.ts';
-import type { Incident } from '../../../course/drill/incident.ts';
-import type { TicketEntry } from '../../../course/drill/tickets.ts';
+import { type DrillCase, parseCase } from '#course/drill/case-number.ts';
+import type { Incident } from '#course/drill/incident.ts';
+import type { TicketEntry } from '#course/drill/tickets.ts';
 import { Button, LinkButton } from '../../ui/controls/Button.tsx';
 import { onAddressChange, partInAddress } from '../../ui/frame/address.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';

@@ -4,10 +4,10 @@
  */
 import { Circle, CircleCheck, Shuffle } from 'lucide-preact';
 import { useState } from 'preact/hooks';
-import { parseCase } from '../../../course/drill/case-number.ts';
-import type { TicketSummary } from '../../../course/drill/tickets.ts';
-import { drillTally, SOLVED_KINDS } from '../../../course/progress/drills.ts';
-import type { SavedProgress } from '../../../course/progress/saved-progress.ts';
+import { parseCase } from '#course/drill/case-number.ts';
+import type { TicketSummary } from '#course/drill/tickets.ts';
+import { drillTally, SOLVED_KINDS } from '#course/progress/drills.ts';
+import type { SavedProgress } from '#course/progress/saved-progress.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useLang } from '../../ui/frame/lang.ts';

@@ -4,10 +4,10 @@
  */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
-import type { DrillCase } from '../../../course/drill/case-number.ts';
-import type { Debrief } from '../../../course/drill/debrief.ts';
-import { DRILLS_BEFORE_EXAM, solvedDrills } from '../../../course/progress/learning-path.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import type { DrillCase } from '#course/drill/case-number.ts';
+import type { Debrief } from '#course/drill/debrief.ts';
+import { DRILLS_BEFORE_EXAM, solvedDrills } from '#course/progress/learning-path.ts';
+import type { Lang } from '#i18n/language.ts';
 import { NextStepButton } from '../../study/progress/NextStepButton.tsx';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { useLang } from '../../ui/frame/lang.ts';

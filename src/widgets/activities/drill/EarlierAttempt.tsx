@@ -3,8 +3,8 @@
  * revised. Lists its actions and links to a replay in the sandbox.
  */
 import { useMemo } from 'preact/hooks';
-import { journalOf } from '../../../course/assignment/journal.ts';
-import { decodeRun } from '../../../course/run/saved-run.ts';
+import { journalOf } from '#course/assignment/journal.ts';
+import { decodeRun } from '#course/run/saved-run.ts';
 import { type Fields, fragmentTo } from '../../ui/frame/fragment.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';

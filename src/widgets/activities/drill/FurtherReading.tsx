@@ -1,6 +1,6 @@
 /** Links to the lesson and the how-to guide for an incident's cause. */
 import { Fragment } from 'preact';
-import type { Incident } from '../../../course/drill/incident.ts';
+import type { Incident } from '#course/drill/incident.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { drillTexts } from './texts.ts';
 

@@ -1,7 +1,7 @@
 /** The text of an open ticket: the report, the goals and the login details. */
 import { useComputed } from '@preact/signals';
-import type { Incident } from '../../../course/drill/incident.ts';
-import { ROOT_PASSWORD } from '../../../simulator/scenarios/root-password.ts';
+import type { Incident } from '#course/drill/incident.ts';
+import { ROOT_PASSWORD } from '#simulator/scenarios/root-password.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';

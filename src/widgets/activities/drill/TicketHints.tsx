@@ -3,7 +3,7 @@
  * the fix. `shown` is the number of hints revealed so far.
  */
 import type { ComponentChildren } from 'preact';
-import { type Command, commandsOf } from '../../../course/script/script.ts';
+import { type Command, commandsOf } from '#course/script/script.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
 import { inputMode } from '../../workbench/input-mode.ts';

@@ -2,9 +2,9 @@
  * The result of a closed troubleshooting ticket: the help used, the cost (time, downtime and lost data), any harm
  * done, and the remaining problems. The verdict stands above it, so everything here is worded as a fact.
  */
-import { HELP_KINDS, helpVerdict } from '../../../course/progress/help.ts';
-import { spanText } from '../../../i18n/duration.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { HELP_KINDS, helpVerdict } from '#course/progress/help.ts';
+import { spanText } from '#i18n/duration.ts';
+import type { Lang } from '#i18n/language.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { Figures } from '../../ui/readouts/Figures.tsx';
 import { InlineMarkdown, Paragraph } from '../../ui/text/InlineMarkdown.tsx';

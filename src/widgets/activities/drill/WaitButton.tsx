@@ -1,6 +1,6 @@
 /** A button that advances simulated time by a minute, to skip a boot, a replication or a recovery. */
 
-import { spanText } from '../../../i18n/duration.ts';
+import { spanText } from '#i18n/duration.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';

@@ -2,9 +2,9 @@
  * Helpers for troubleshooting drills: their URLs, the learner's saved attempts, and picking the next one. A ticket
  * describes a symptom and has one drill per possible cause. A case is a numbered variant of a drill.
  */
-import { caseNumberOf, type DrillCase, parseCase } from '../../../course/drill/case-number.ts';
-import type { TicketEntry } from '../../../course/drill/tickets.ts';
-import { readEntry, type SavedProgress } from '../../../course/progress/saved-progress.ts';
+import { caseNumberOf, type DrillCase, parseCase } from '#course/drill/case-number.ts';
+import type { TicketEntry } from '#course/drill/tickets.ts';
+import { readEntry, type SavedProgress } from '#course/progress/saved-progress.ts';
 
 export { casePath, DRILL_PART } from '../../ui/frame/case-path.ts';
 

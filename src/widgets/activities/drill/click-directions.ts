@@ -3,15 +3,15 @@
  * interface), derived from their shell commands.
  */
 
-import { ticketBaseline } from '../../../course/drill/debrief.ts';
-import type { Incident } from '../../../course/drill/incident.ts';
-import { runFrom } from '../../../course/judge/baseline.ts';
-import { runAtOnce } from '../../../course/script/run.ts';
-import type { Command } from '../../../course/script/script.ts';
-import { type ClickPathMove, clickPath } from '../../../course/web-interface/path.ts';
-import { isWebInterfaceUp } from '../../../course/web-interface/press.ts';
-import type { Lang } from '../../../i18n/language.ts';
-import type { ShellWorld } from '../../../shell/types.ts';
+import { ticketBaseline } from '#course/drill/debrief.ts';
+import type { Incident } from '#course/drill/incident.ts';
+import { runFrom } from '#course/judge/baseline.ts';
+import { runAtOnce } from '#course/script/run.ts';
+import type { Command } from '#course/script/script.ts';
+import { type ClickPathMove, clickPath } from '#course/web-interface/path.ts';
+import { isWebInterfaceUp } from '#course/web-interface/press.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { ShellWorld } from '#shell/types.ts';
 import { describeMove } from '../../workbench/click-path/describe.ts';
 import { ARROW, type PathStep } from '../../workbench/click-path/step.ts';
 import { workbenchTexts } from '../../workbench/texts.ts';

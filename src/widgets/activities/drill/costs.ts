@@ -1,6 +1,6 @@
-import type { Debrief } from '../../../course/drill/debrief.ts';
-import { spanText } from '../../../i18n/duration.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import type { Debrief } from '#course/drill/debrief.ts';
+import { spanText } from '#i18n/duration.ts';
+import type { Lang } from '#i18n/language.ts';
 import { drillTexts } from './texts.ts';
 
 /**

@@ -2,10 +2,10 @@
  * Describes the hints, clues and solution of a troubleshooting drill's incident as shell commands.
  * `click-directions.ts` does the same for the web interface.
  */
-import type { Incident } from '../../../course/drill/incident.ts';
-import type { Command, ScriptLine } from '../../../course/script/script.ts';
-import { spanText } from '../../../i18n/duration.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import type { Incident } from '#course/drill/incident.ts';
+import type { Command, ScriptLine } from '#course/script/script.ts';
+import { spanText } from '#i18n/duration.ts';
+import type { Lang } from '#i18n/language.ts';
 import type { PathStep } from '../../workbench/click-path/step.ts';
 import { drillTexts } from './texts.ts';
 

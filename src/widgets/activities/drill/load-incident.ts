@@ -2,11 +2,11 @@
  * Loads the incident (the playable exercise) for a drill case. A case is a troubleshooting ticket with one of its
  * possible causes and a random seed.
  */
-import type { DrillCase } from '../../../course/drill/case-number.ts';
-import { type Incident, incidentOf } from '../../../course/drill/incident.ts';
-import { revisionIn } from '../../../course/exercise/revision.ts';
-import { readEntry, type SavedProgress } from '../../../course/progress/saved-progress.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import type { DrillCase } from '#course/drill/case-number.ts';
+import { type Incident, incidentOf } from '#course/drill/incident.ts';
+import { revisionIn } from '#course/exercise/revision.ts';
+import { readEntry, type SavedProgress } from '#course/progress/saved-progress.ts';
+import type { Lang } from '#i18n/language.ts';
 import { loadExerciseModule, playableRevision } from '../../workbench/exercises.ts';
 import { attemptKey } from './cases.ts';
 

@@ -1,4 +1,4 @@
-import type { Incident } from '../../../course/drill/incident.ts';
+import type { Incident } from '#course/drill/incident.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 
 /**

@@ -4,13 +4,13 @@
  * drill.
  */
 import { batch, signal } from '@preact/signals';
-import { type Debrief, debriefOf } from '../../../course/drill/debrief.ts';
-import type { Incident } from '../../../course/drill/incident.ts';
-import { drillHelp, withDrillHelp, withDrillResult } from '../../../course/progress/drills.ts';
-import { type Help, type HelpKind, readHelp, writeHelp } from '../../../course/progress/help.ts';
-import type { DrillResult } from '../../../course/progress/sections.ts';
-import { decodeRun } from '../../../course/run/saved-run.ts';
-import { isSameStart, toStart } from '../../../course/start/start.ts';
+import { type Debrief, debriefOf } from '#course/drill/debrief.ts';
+import type { Incident } from '#course/drill/incident.ts';
+import { drillHelp, withDrillHelp, withDrillResult } from '#course/progress/drills.ts';
+import { type Help, type HelpKind, readHelp, writeHelp } from '#course/progress/help.ts';
+import type { DrillResult } from '#course/progress/sections.ts';
+import { decodeRun } from '#course/run/saved-run.ts';
+import { isSameStart, toStart } from '#course/start/start.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import type { ProgressStore } from '../../ui/progress/store.ts';
 import { asOwner } from '../../workbench/scene/owner.ts';

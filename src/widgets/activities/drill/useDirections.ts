@@ -1,5 +1,5 @@
 import { useMemo } from 'preact/hooks';
-import type { Incident } from '../../../course/drill/incident.ts';
+import type { Incident } from '#course/drill/incident.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { inputMode } from '../../workbench/input-mode.ts';

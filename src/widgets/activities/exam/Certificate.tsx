@@ -3,16 +3,10 @@
  * prints only the certificate.
  */
 import type { ComponentChildren } from 'preact';
-import { type Attempt, gradeOf, repeatsOf } from '../../../course/exam/attempt.ts';
-import type { WrittenScore } from '../../../course/exam/blueprint.ts';
-import { hasIncidents, passedIncidents } from '../../../course/exam/incidents.ts';
-import {
-  EXAM_MAJOR_VERSION,
-  metTasks,
-  type PracticalResult,
-  REPORTS,
-  TASKS,
-} from '../../../course/exam/tasks.ts';
+import { type Attempt, gradeOf, repeatsOf } from '#course/exam/attempt.ts';
+import type { WrittenScore } from '#course/exam/blueprint.ts';
+import { hasIncidents, passedIncidents } from '#course/exam/incidents.ts';
+import { EXAM_MAJOR_VERSION, metTasks, type PracticalResult, REPORTS, TASKS } from '#course/exam/tasks.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { changeAttempt } from './actions.ts';
 import '../../ui/frame/prints-alone.css';

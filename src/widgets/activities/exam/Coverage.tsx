@@ -1,7 +1,7 @@
 /** Says that the exam asks about all lessons and how many of them the learner has done, with a link to the first open one. */
-import { lessonsIn } from '../../../course/progress/learning-path.ts';
-import { isUnread } from '../../../course/progress/next-step.ts';
-import { countIn } from '../../../course/progress/progress.ts';
+import { lessonsIn } from '#course/progress/learning-path.ts';
+import { isUnread } from '#course/progress/next-step.ts';
+import { countIn } from '#course/progress/progress.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useProgress } from '../../ui/progress/useProgress.ts';

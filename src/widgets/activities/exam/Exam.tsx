@@ -1,7 +1,7 @@
 /** The final exam. The part to show is derived from the saved progress alone, so the exam can resume at any point. */
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { readAttempts } from '../../../course/exam/attempt.ts';
-import { currentIncident, incidentsOf, withoutRemovedIncident } from '../../../course/exam/incidents.ts';
+import { readAttempts } from '#course/exam/attempt.ts';
+import { currentIncident, incidentsOf, withoutRemovedIncident } from '#course/exam/incidents.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
@@ -10,7 +10,7 @@ import { changeAttempt, enterPart, finishWritten } from './actions.ts';
 import type { ExamCourseData } from './course.ts';
 import './exam.css';
 import './parts.css';
-import { EXAM_MODULES } from '../../../course/exam/blueprint.ts';
+import { EXAM_MODULES } from '#course/exam/blueprint.ts';
 import { WithQuestions } from '../../study/quiz/WithQuestions.tsx';
 import { Intro } from './Intro.tsx';
 import { Results } from './Results.tsx';

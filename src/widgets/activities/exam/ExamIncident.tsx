@@ -1,9 +1,9 @@
 /** Loads and shows the incident (a troubleshooting ticket) that the candidate is working on in the practical exam. */
 import { useMemo } from 'preact/hooks';
-import { caseNumberOf, parseCase } from '../../../course/drill/case-number.ts';
-import type { Attempt } from '../../../course/exam/attempt.ts';
-import type { ExamIncident as Drawn } from '../../../course/exam/incidents.ts';
-import { revisionOfPart } from '../../../course/exercise/revision.ts';
+import { caseNumberOf, parseCase } from '#course/drill/case-number.ts';
+import type { Attempt } from '#course/exam/attempt.ts';
+import type { ExamIncident as Drawn } from '#course/exam/incidents.ts';
+import { revisionOfPart } from '#course/exercise/revision.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { playableRevision } from '../../workbench/exercises.ts';

@@ -1,7 +1,7 @@
 /**
  * Lists the results of an exam attempt's incidents (troubleshooting tickets), with a button that starts the next one.
  */
-import type { Attempt } from '../../../course/exam/attempt.ts';
+import type { Attempt } from '#course/exam/attempt.ts';
 import {
   type ExamIncident,
   incidentsOf,
@@ -9,7 +9,7 @@ import {
   isLastIncidentFailed,
   missingIncidents,
   passedIncidents,
-} from '../../../course/exam/incidents.ts';
+} from '#course/exam/incidents.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { beginIncident } from './actions.ts';

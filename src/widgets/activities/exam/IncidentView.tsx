@@ -3,10 +3,10 @@
  * does not show the number that identifies the ticket's variant.
  */
 import { useEffect, useMemo } from 'preact/hooks';
-import { debriefOf, isFixed } from '../../../course/drill/debrief.ts';
-import type { Incident } from '../../../course/drill/incident.ts';
-import type { Attempt } from '../../../course/exam/attempt.ts';
-import { INCIDENTS_TO_PASS } from '../../../course/exam/blueprint.ts';
+import { debriefOf, isFixed } from '#course/drill/debrief.ts';
+import type { Incident } from '#course/drill/incident.ts';
+import type { Attempt } from '#course/exam/attempt.ts';
+import { INCIDENTS_TO_PASS } from '#course/exam/blueprint.ts';
 import {
   type ExamIncident,
   incidentsOf,
@@ -14,7 +14,7 @@ import {
   leaveIncident,
   saveIncident,
   withIncidentRevision,
-} from '../../../course/exam/incidents.ts';
+} from '#course/exam/incidents.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';

@@ -9,9 +9,9 @@ import {
   PRACTICAL_MINUTES,
   sizeOf,
   WRITTEN_MINUTES,
-} from '../../../course/exam/blueprint.ts';
-import { EXTENSION_MINUTES } from '../../../course/exam/clock.ts';
-import { TASKS, TASKS_TO_PASS } from '../../../course/exam/tasks.ts';
+} from '#course/exam/blueprint.ts';
+import { EXTENSION_MINUTES } from '#course/exam/clock.ts';
+import { TASKS, TASKS_TO_PASS } from '#course/exam/tasks.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { startExam } from './actions.ts';

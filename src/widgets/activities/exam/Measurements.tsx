@@ -1,8 +1,8 @@
 /** Instructions for measuring a failover, and the input fields for downtime and data loss. */
-import { type Reports, TOLERANCE_S } from '../../../course/exam/tasks.ts';
-import { gradeNumber } from '../../../course/quiz/grade-number.ts';
-import type { Lang } from '../../../i18n/language.ts';
-import { CLIENT_LOG } from '../../../shell/client-log-location.ts';
+import { type Reports, TOLERANCE_S } from '#course/exam/tasks.ts';
+import { gradeNumber } from '#course/quiz/grade-number.ts';
+import type { Lang } from '#i18n/language.ts';
+import { CLIENT_LOG } from '#shell/client-log-location.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown, Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { examTexts } from './texts.ts';

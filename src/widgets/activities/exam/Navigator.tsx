@@ -3,8 +3,8 @@
  * or flagged.
  */
 import { Flag } from 'lucide-preact';
-import type { Attempt } from '../../../course/exam/attempt.ts';
-import { BLOCKS, isInBlock } from '../../../course/exam/blueprint.ts';
+import type { Attempt } from '#course/exam/attempt.ts';
+import { BLOCKS, isInBlock } from '#course/exam/blueprint.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { examTexts } from './texts.ts';
 import { blockName } from './topic-names.ts';

@@ -1,15 +1,15 @@
 /** The result card of the practical exam's cluster build, with buttons to start, continue or repeat it. */
 import { useState } from 'preact/hooks';
-import { type Attempt, continuePractical, startPractical } from '../../../course/exam/attempt.ts';
-import { hasIncidents } from '../../../course/exam/incidents.ts';
+import { type Attempt, continuePractical, startPractical } from '#course/exam/attempt.ts';
+import { hasIncidents } from '#course/exam/incidents.ts';
 import {
   areReportsRight,
   assignmentOf,
   isPracticalPassed,
   metTasks,
   TASKS_TO_PASS,
-} from '../../../course/exam/tasks.ts';
-import { fillPlaceholders } from '../../../i18n/placeholders.ts';
+} from '#course/exam/tasks.ts';
+import { fillPlaceholders } from '#i18n/placeholders.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { useLang } from '../../ui/frame/lang.ts';

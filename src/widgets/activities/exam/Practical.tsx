@@ -1,8 +1,8 @@
 /** The practical part: the workbench with the exam's tasks. It loads only when that part starts. */
 import { useEffect } from 'preact/hooks';
-import type { Attempt } from '../../../course/exam/attempt.ts';
-import { assignmentOf, EXAM_ID, practicalStart } from '../../../course/exam/tasks.ts';
-import { revisionOfPart } from '../../../course/exercise/revision.ts';
+import type { Attempt } from '#course/exam/attempt.ts';
+import { assignmentOf, EXAM_ID, practicalStart } from '#course/exam/tasks.ts';
+import { revisionOfPart } from '#course/exercise/revision.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useModule } from '../../ui/frame/useModule.ts';

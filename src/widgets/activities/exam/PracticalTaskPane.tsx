@@ -3,13 +3,13 @@
  * failover measurements.
  */
 import { useMemo, useState } from 'preact/hooks';
-import { type Attempt, submitPractical } from '../../../course/exam/attempt.ts';
-import { nextOpenTask } from '../../../course/exam/next-task.ts';
-import { checkTasks, gradedFailover, gradePractical } from '../../../course/exam/practical.ts';
-import { assignmentOf, REPORTS, TASKS_TO_PASS } from '../../../course/exam/tasks.ts';
-import type { Exercise, Step } from '../../../course/exercise/exercise.ts';
-import { type Failover, failoversOf } from '../../../course/exercise/facts/failovers.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { type Attempt, submitPractical } from '#course/exam/attempt.ts';
+import { nextOpenTask } from '#course/exam/next-task.ts';
+import { checkTasks, gradedFailover, gradePractical } from '#course/exam/practical.ts';
+import { assignmentOf, REPORTS, TASKS_TO_PASS } from '#course/exam/tasks.ts';
+import type { Exercise, Step } from '#course/exercise/exercise.ts';
+import { type Failover, failoversOf } from '#course/exercise/facts/failovers.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { progressStore } from '../../ui/progress/store.ts';

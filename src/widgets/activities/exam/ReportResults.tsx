@@ -2,9 +2,9 @@
  * Shows whether the candidate reported the downtime and the data loss correctly. A wrong value is explained with the
  * times of the failover.
  */
-import { MISTAKES, type PracticalResult, REPORTS, type Reports } from '../../../course/exam/tasks.ts';
-import type { FailoverTimes } from '../../../course/exercise/facts/failovers.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { MISTAKES, type PracticalResult, REPORTS, type Reports } from '#course/exam/tasks.ts';
+import type { FailoverTimes } from '#course/exercise/facts/failovers.ts';
+import type { Lang } from '#i18n/language.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { examTexts } from './texts.ts';

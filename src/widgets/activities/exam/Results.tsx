@@ -3,11 +3,11 @@
  * attempts.
  */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { type Attempt, gradeOf } from '../../../course/exam/attempt.ts';
-import { EXAM_MODULES, scoreWritten } from '../../../course/exam/blueprint.ts';
-import { hasIncidents } from '../../../course/exam/incidents.ts';
-import { isPracticalPassed } from '../../../course/exam/tasks.ts';
-import { nextStep } from '../../../course/progress/next-step.ts';
+import { type Attempt, gradeOf } from '#course/exam/attempt.ts';
+import { EXAM_MODULES, scoreWritten } from '#course/exam/blueprint.ts';
+import { hasIncidents } from '#course/exam/incidents.ts';
+import { isPracticalPassed } from '#course/exam/tasks.ts';
+import { nextStep } from '#course/progress/next-step.ts';
 import { NextStepButton } from '../../study/progress/NextStepButton.tsx';
 import { AnswerReview } from '../../study/quiz/AnswerReview.tsx';
 import { SelectInput } from '../../ui/controls/Select.tsx';

@@ -1,6 +1,6 @@
 /** Tasks of the practical part, and which of them are done. */
 import { Square, SquareCheck } from 'lucide-preact';
-import type { Step } from '../../../course/exercise/exercise.ts';
+import type { Step } from '#course/exercise/exercise.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { examTexts } from './texts.ts';

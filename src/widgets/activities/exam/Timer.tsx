@@ -1,7 +1,7 @@
 /** The countdown of the open exam part. The time runs only while this component is mounted. */
 import { Timer as TimerIcon } from 'lucide-preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Attempt } from '../../../course/exam/attempt.ts';
+import type { Attempt } from '#course/exam/attempt.ts';
 import {
   type Clock,
   EXTENSION_MINUTES,
@@ -9,8 +9,8 @@ import {
   remainingMs,
   resumeClock,
   tickClock,
-} from '../../../course/exam/clock.ts';
-import { minuteClockText } from '../../../i18n/duration.ts';
+} from '#course/exam/clock.ts';
+import { minuteClockText } from '#i18n/duration.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { changeAttempt } from './actions.ts';

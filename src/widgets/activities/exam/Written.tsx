@@ -1,10 +1,10 @@
 /** The written part: one question at a time, in any order, without feedback. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Attempt } from '../../../course/exam/attempt.ts';
-import { type Answer, grade, matchesQuestionType } from '../../../course/quiz/grade.ts';
-import type { Questions } from '../../../course/quiz/round.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import type { Attempt } from '#course/exam/attempt.ts';
+import { type Answer, grade, matchesQuestionType } from '#course/quiz/grade.ts';
+import type { Questions } from '#course/quiz/round.ts';
+import type { Lang } from '#i18n/language.ts';
 import { ungradableMessage } from '../../study/quiz/model.ts';
 import { QuestionFields } from '../../study/quiz/QuestionFields.tsx';
 import { QuestionScreen } from '../../study/quiz/QuestionScreen.tsx';

@@ -1,5 +1,5 @@
 /** The score of the written part, topic by topic. */
-import { SHORT_COURSE_PERCENT, type WrittenScore } from '../../../course/exam/blueprint.ts';
+import { SHORT_COURSE_PERCENT, type WrittenScore } from '#course/exam/blueprint.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { examTexts } from './texts.ts';
 import { blockName, writtenRule } from './topic-names.ts';

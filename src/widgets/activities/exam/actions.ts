@@ -1,6 +1,6 @@
 /** Actions that start and update exam attempts. Each change is saved to the saved progress at once. */
 
-import type { TicketEntry } from '../../../course/drill/tickets.ts';
+import type { TicketEntry } from '#course/drill/tickets.ts';
 import {
   type Attempt,
   attemptId,
@@ -9,20 +9,20 @@ import {
   submitWritten,
   withAttempt,
   withAttemptChange,
-} from '../../../course/exam/attempt.ts';
-import { EXAM_MODULES } from '../../../course/exam/blueprint.ts';
-import { drawExam } from '../../../course/exam/draw.ts';
+} from '#course/exam/attempt.ts';
+import { EXAM_MODULES } from '#course/exam/blueprint.ts';
+import { drawExam } from '#course/exam/draw.ts';
 import {
   currentIncident,
   drawIncident,
   incidentsOf,
   nameCause,
   startIncident,
-} from '../../../course/exam/incidents.ts';
-import { seenQuestions } from '../../../course/exam/seen.ts';
-import { withDrillHelp } from '../../../course/progress/drills.ts';
-import type { Questions } from '../../../course/quiz/round.ts';
-import type { Lang } from '../../../i18n/language.ts';
+} from '#course/exam/incidents.ts';
+import { seenQuestions } from '#course/exam/seen.ts';
+import { withDrillHelp } from '#course/progress/drills.ts';
+import type { Questions } from '#course/quiz/round.ts';
+import type { Lang } from '#i18n/language.ts';
 import { loadBank } from '../../study/quiz/load-bank.ts';
 import { addMissedCard } from '../../study/quiz/missed.ts';
 import { progressStore } from '../../ui/progress/store.ts';

@@ -1,5 +1,5 @@
-import type { TicketEntry } from '../../../course/drill/tickets.ts';
-import type { LearningPath } from '../../../course/progress/learning-path.ts';
+import type { TicketEntry } from '#course/drill/tickets.ts';
+import type { LearningPath } from '#course/progress/learning-path.ts';
 import type { LessonLinks } from '../drill/FurtherReading.tsx';
 
 /** Course data prepared at build time, so that the exam can show a result without loading the simulator. */

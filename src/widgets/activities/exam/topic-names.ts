@@ -1,7 +1,7 @@
 /** Names the topics (blocks) by which the written exam groups its questions, and its pass rule. */
-import { BLOCKS, type Block, SHORT_COURSE_PERCENT } from '../../../course/exam/blueprint.ts';
-import { PASS_PERCENT } from '../../../course/progress/progress.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { BLOCKS, type Block, SHORT_COURSE_PERCENT } from '#course/exam/blueprint.ts';
+import { PASS_PERCENT } from '#course/progress/progress.ts';
+import type { Lang } from '#i18n/language.ts';
 import { examTexts } from './texts.ts';
 
 /** Returns the topic of a question block, such as "Availability and architectures". */

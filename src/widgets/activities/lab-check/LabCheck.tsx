@@ -3,12 +3,12 @@
  * verdicts are saved to the saved progress, never the pasted output.
  */
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { CompiledExercise } from '../../../course/exercise/compile.ts';
-import { readEntry } from '../../../course/progress/saved-progress.ts';
-import type { PastedResult } from '../../../course/progress/sections.ts';
-import type { LabPart, LabRequest } from '../../../my-cluster/lab-check/judge.ts';
-import { storedResult, type Task, withStoredVerdicts } from '../../../my-cluster/lab-check/result.ts';
-import { refusalText } from '../../../my-cluster/sentences/input-text.ts';
+import type { CompiledExercise } from '#course/exercise/compile.ts';
+import { readEntry } from '#course/progress/saved-progress.ts';
+import type { PastedResult } from '#course/progress/sections.ts';
+import type { LabPart, LabRequest } from '#my-cluster/lab-check/judge.ts';
+import { storedResult, type Task, withStoredVerdicts } from '#my-cluster/lab-check/result.ts';
+import { refusalText } from '#my-cluster/sentences/input-text.ts';
 import { useConfirm } from '../../ui/controls/useConfirm.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
@@ -18,7 +18,7 @@ import { progressStore } from '../../ui/progress/store.ts';
 import { useProgress } from '../../ui/progress/useProgress.ts';
 import '../../ui/drawings/tones.css';
 import '../my-cluster/my-cluster.css';
-import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { PasteForm } from '../my-cluster/PasteForm.tsx';
 import { useEdits } from '../my-cluster/useEdits.ts';
 import './lab-check.css';
@@ -91,7 +91,7 @@ function LabCheck({ exercise, tasks, paths }: Props) {
     setRefusal(message);
   };
   const check = async () => {
-    const { importCluster } = await importWithRetry(() => import('../../../my-cluster/resolve/resolve.ts'));
+    const { importCluster } = await importWithRetry(() => import('#my-cluster/resolve/resolve.ts'));
     edits.settle();
     const result = importCluster(box.current?.value ?? '');
     if (!result.ok) return resetWithMessage(refusalText(formText, result.refusal));

@@ -3,8 +3,8 @@
  * each checked goal.
  */
 
-import type { Blind } from '../../../my-cluster/lab-check/observation.ts';
-import type { Task, TaskGoal } from '../../../my-cluster/lab-check/result.ts';
+import type { Blind } from '#my-cluster/lab-check/observation.ts';
+import type { Task, TaskGoal } from '#my-cluster/lab-check/result.ts';
 import { Status } from '../../ui/drawings/StatusIcon.tsx';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';

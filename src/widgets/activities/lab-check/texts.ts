@@ -1,8 +1,8 @@
 /** The interface texts of the lab check, which grades output pasted from the learner's own machines. */
 import de from '#content/i18n/lab-check.de.json' with { type: 'json' };
 import en from '#content/i18n/lab-check.en.json' with { type: 'json' };
-import type { Lang } from '../../../i18n/language.ts';
-import { type Texts, textsFor } from '../../../i18n/texts.ts';
+import type { Lang } from '#i18n/language.ts';
+import { type Texts, textsFor } from '#i18n/texts.ts';
 
 export type LabCheckTexts = Texts<keyof typeof en>;
 

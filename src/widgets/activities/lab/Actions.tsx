@@ -1,7 +1,7 @@
 /** The buttons of an unfinished lab step: Help, and the moves that the learner can make from the task pane. */
 import { useComputed } from '@preact/signals';
 import { Hourglass } from 'lucide-preact';
-import type { Step } from '../../../course/exercise/exercise.ts';
+import type { Step } from '#course/exercise/exercise.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { browserOf } from '../../workbench/browser.ts';

@@ -1,7 +1,7 @@
 /** A question with its right answer and the explanation. */
-import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
-import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { exact, formatNumber } from '#availability/notation/format-number.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
+import type { Lang } from '#i18n/language.ts';
 import { AnswerCard } from '../../study/quiz/AnswerCard.tsx';
 import { quizTexts } from '../../study/quiz/texts.ts';
 import { useLang } from '../../ui/frame/lang.ts';

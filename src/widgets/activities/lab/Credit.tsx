@@ -1,8 +1,8 @@
 /** Shows at the end of a lab whether it counts towards course progress, and the button to continue. */
 
-import { labStatus } from '../../../course/exercise/credit.ts';
-import { HELP_KINDS, type Help } from '../../../course/progress/help.ts';
-import { readEntry } from '../../../course/progress/saved-progress.ts';
+import { labStatus } from '#course/exercise/credit.ts';
+import { HELP_KINDS, type Help } from '#course/progress/help.ts';
+import { readEntry } from '#course/progress/saved-progress.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { useProgress } from '../../ui/progress/useProgress.ts';

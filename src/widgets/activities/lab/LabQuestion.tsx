@@ -1,8 +1,8 @@
 /** A lab question with unlimited retries. A wrong answer gets feedback on the likely misconception. */
 
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { type Answer, type Grade, grade } from '../../../course/quiz/grade.ts';
-import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import { type Answer, type Grade, grade } from '#course/quiz/grade.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
 import { Verdict } from '../../study/quiz/AnswerCard.tsx';
 import { Entry } from '../../study/quiz/Entry.tsx';
 import { blankAnswer, ungradableMessage } from '../../study/quiz/model.ts';

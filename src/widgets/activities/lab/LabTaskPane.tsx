@@ -1,6 +1,6 @@
 /** The task pane of an exercise with steps and a cluster. */
 import type { ComponentChildren } from 'preact';
-import type { Step } from '../../../course/exercise/exercise.ts';
+import type { Step } from '#course/exercise/exercise.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { Goals } from '../../workbench/task-pane/Goals.tsx';

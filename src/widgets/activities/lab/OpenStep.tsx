@@ -1,7 +1,7 @@
 /** The content of the current step: task, directions, goals, question and hints. */
 import type { VNode } from 'preact';
-import type { Step } from '../../../course/exercise/exercise.ts';
-import { commandsOf } from '../../../course/script/script.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import { commandsOf } from '#course/script/script.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { CommandLine, TextWithCommands } from '../../workbench/task-pane/CommandLine.tsx';

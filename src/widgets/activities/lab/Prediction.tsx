@@ -2,8 +2,8 @@
  * Asks the learner to predict a step's outcome, and later compares the prediction with the result. It never counts
  * towards a grade.
  */
-import type { Prediction } from '../../../course/exercise/exercise.ts';
-import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import type { Prediction } from '#course/exercise/exercise.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
 import { AnswerCard } from '../../study/quiz/AnswerCard.tsx';
 import { quizTexts } from '../../study/quiz/texts.ts';
 import { useRequiredChoice } from '../../study/quiz/useRequiredChoice.ts';

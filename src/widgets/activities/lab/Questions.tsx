@@ -1,6 +1,6 @@
 /** The questions of the current step, asked one at a time. */
-import type { Answer } from '../../../course/quiz/grade.ts';
-import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import type { Answer } from '#course/quiz/grade.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { reveal } from '../../workbench/task-pane/reveal.ts';
 import { Answered } from './Answered.tsx';

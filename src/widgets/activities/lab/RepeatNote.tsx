@@ -1,6 +1,6 @@
 /** Tells a learner who has done "Build a cluster" what this lab adds to it, and offers to go on instead. */
-import { isRepeat } from '../../../course/exercise/credit.ts';
-import type { Exercise } from '../../../course/exercise/exercise.ts';
+import { isRepeat } from '#course/exercise/credit.ts';
+import type { Exercise } from '#course/exercise/exercise.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { useProgress } from '../../ui/progress/useProgress.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';

@@ -2,8 +2,8 @@
 import { ArrowRight, Check } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { Step } from '../../../course/exercise/exercise.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';

@@ -1,9 +1,9 @@
 /** The end of a guided lab: the downtime and data loss caused by the learner's power cut, and what comes next. */
 import de from '#content/i18n/tour-end.de.json' with { type: 'json' };
 import en from '#content/i18n/tour-end.en.json' with { type: 'json' };
-import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';
-import { spanText } from '../../../i18n/duration.ts';
-import { textsFor } from '../../../i18n/texts.ts';
+import { measurePowerCut } from '#course/exercise/facts/power-cut.ts';
+import { spanText } from '#i18n/duration.ts';
+import { textsFor } from '#i18n/texts.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { TaskPaneProps } from './task-pane-props.ts';

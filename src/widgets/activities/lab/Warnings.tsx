@@ -1,6 +1,6 @@
 /** Shows a lab step's warnings about the learner's mistakes, such as a command run on the wrong host. */
-import type { Warning } from '../../../course/exercise/attempt.ts';
-import type { Slip } from '../../../course/exercise/step-commands.ts';
+import type { Warning } from '#course/exercise/attempt.ts';
+import type { Slip } from '#course/exercise/step-commands.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { CommandLine } from '../../workbench/task-pane/CommandLine.tsx';

@@ -1,8 +1,8 @@
 /** Feedback on a wrong answer that does not give the right one away. */
-import type { Answer, SettledGrade } from '../../../course/quiz/grade.ts';
-import { isTooHigh } from '../../../course/quiz/grade-number.ts';
-import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import type { Answer, SettledGrade } from '#course/quiz/grade.ts';
+import { isTooHigh } from '#course/quiz/grade-number.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
+import type { Lang } from '#i18n/language.ts';
 import { labTexts } from './texts.ts';
 
 /** Returns the likely misconception, or how much of the answer is right. */

@@ -1,6 +1,6 @@
-import type { Exercise, Step, World } from '../../../course/exercise/exercise.ts';
-import { isOff } from '../../../course/exercise/facts/cluster.ts';
-import { commandsOf } from '../../../course/script/script.ts';
+import type { Exercise, Step, World } from '#course/exercise/exercise.ts';
+import { isOff } from '#course/exercise/facts/cluster.ts';
+import { commandsOf } from '#course/script/script.ts';
 import type { TerminalController } from '../../workbench/terminal/terminal-controller.ts';
 
 /**

@@ -4,9 +4,9 @@
  */
 
 import { effect, untracked } from '@preact/signals';
-import type { Step } from '../../../course/exercise/exercise.ts';
-import { commandsOf } from '../../../course/script/script.ts';
-import type { Input } from '../../../simulator/kernel/types.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import { commandsOf } from '#course/script/script.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import {
   DEFERRED_COMMAND,
   isEndlessCommand,

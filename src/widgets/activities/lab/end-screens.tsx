@@ -3,9 +3,9 @@
  * mistake, and the button to continue.
  */
 
-import type { Mistake } from '../../../course/exercise/exercise.ts';
-import { clockText } from '../../../i18n/duration.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import type { Mistake } from '#course/exercise/exercise.ts';
+import { clockText } from '#i18n/duration.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { useModule } from '../../ui/frame/useModule.ts';

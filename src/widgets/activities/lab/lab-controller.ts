@@ -4,25 +4,20 @@
  */
 
 import { batch, effect, type Signal, signal, untracked } from '@preact/signals';
-import { Attempt, type History } from '../../../course/exercise/attempt.ts';
-import type { LabEvent } from '../../../course/exercise/credit.ts';
-import type { Exercise, Step } from '../../../course/exercise/exercise.ts';
-import {
-  NO_PROGRESS,
-  type Progress,
-  readProgress,
-  writeProgress,
-} from '../../../course/exercise/progress.ts';
-import { repairsFor } from '../../../course/exercise/repairs.ts';
-import { findSlip } from '../../../course/exercise/step-commands.ts';
-import type { HelpKind } from '../../../course/progress/help.ts';
-import type { Answer } from '../../../course/quiz/grade.ts';
-import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { SavedRun } from '../../../course/run/saved-run.ts';
-import type { ScriptFailure } from '../../../course/script/run.ts';
-import { commandsOf } from '../../../course/script/script.ts';
-import type { Fault } from '../../../simulator/hardware/types.ts';
-import type { Input } from '../../../simulator/kernel/types.ts';
+import { Attempt, type History } from '#course/exercise/attempt.ts';
+import type { LabEvent } from '#course/exercise/credit.ts';
+import type { Exercise, Step } from '#course/exercise/exercise.ts';
+import { NO_PROGRESS, type Progress, readProgress, writeProgress } from '#course/exercise/progress.ts';
+import { repairsFor } from '#course/exercise/repairs.ts';
+import { findSlip } from '#course/exercise/step-commands.ts';
+import type { HelpKind } from '#course/progress/help.ts';
+import type { Answer } from '#course/quiz/grade.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
+import type { SavedRun } from '#course/run/saved-run.ts';
+import type { ScriptFailure } from '#course/script/run.ts';
+import { commandsOf } from '#course/script/script.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { isLearnerInput } from '../../workbench/scene/inputs.ts';
 import { RUN_FIELD } from '../../workbench/scene/linked-run.ts';

@@ -1,9 +1,9 @@
 /** Chooses the buttons of the current lab step: the next level of help, and the primary action. */
-import type { Step } from '../../../course/exercise/exercise.ts';
-import { formatFault } from '../../../course/script/directives.ts';
-import type { ScriptLine } from '../../../course/script/script.ts';
-import type { ShellWorld } from '../../../shell/types.ts';
-import type { Input } from '../../../simulator/kernel/types.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import { formatFault } from '#course/script/directives.ts';
+import type { ScriptLine } from '#course/script/script.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import type { ClickTracker } from './click/click-tracker.ts';
 import { faultControl, WAIT_CONTROL } from './controls.ts';
 import type { LabController } from './lab-controller.ts';

@@ -1,7 +1,7 @@
 /** Switches the workbench to the pane that a lab step needs. Finishing a step never changes the view. */
 import { type Signal, signal } from '@preact/signals';
-import type { Step } from '../../../course/exercise/exercise.ts';
-import type { NodeTab } from '../../../course/web-interface/browser.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import type { NodeTab } from '#course/web-interface/browser.ts';
 import { browserOf, showTab } from '../../workbench/browser.ts';
 import type { WorkbenchPane } from '../../workbench/props.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';

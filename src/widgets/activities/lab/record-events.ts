@@ -1,6 +1,6 @@
-import { type LabEvent, withLabEvent } from '../../../course/exercise/credit.ts';
-import type { Exercise } from '../../../course/exercise/exercise.ts';
-import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';
+import { type LabEvent, withLabEvent } from '#course/exercise/credit.ts';
+import type { Exercise } from '#course/exercise/exercise.ts';
+import { measurePowerCut } from '#course/exercise/facts/power-cut.ts';
 import { progressStore } from '../../ui/progress/store.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 

@@ -2,8 +2,8 @@
  * Selects the revision of a lab on its own page: a saved run continues in the revision that it began in, and a new
  * run gets the current one.
  */
-import type { Exercise } from '../../../course/exercise/exercise.ts';
-import { revisionIn } from '../../../course/exercise/revision.ts';
+import type { Exercise } from '#course/exercise/exercise.ts';
+import { revisionIn } from '#course/exercise/revision.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { loadExercise, playableRevision } from '../../workbench/exercises.ts';
 

@@ -4,9 +4,9 @@
  */
 
 import { type Signal, signal } from '@preact/signals';
-import type { Exercise } from '../../../course/exercise/exercise.ts';
-import type { Start } from '../../../course/start/start.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import type { Exercise } from '#course/exercise/exercise.ts';
+import type { Start } from '#course/start/start.ts';
+import type { Lang } from '#i18n/language.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { preloadModule } from '../../ui/frame/useModule.ts';
 import { showTab } from '../../workbench/browser.ts';

@@ -4,18 +4,18 @@
  */
 
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { type LabEvent, withLabEvent } from '../../../course/exercise/credit.ts';
-import type { Step } from '../../../course/exercise/exercise.ts';
+import { type LabEvent, withLabEvent } from '#course/exercise/credit.ts';
+import type { Step } from '#course/exercise/exercise.ts';
 import {
   NO_PROGRESS,
   type Progress,
   readProgress,
   type StepOrder,
   writeProgress,
-} from '../../../course/exercise/progress.ts';
-import type { HelpKind } from '../../../course/progress/help.ts';
-import type { Answer } from '../../../course/quiz/grade.ts';
-import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+} from '#course/exercise/progress.ts';
+import type { HelpKind } from '#course/progress/help.ts';
+import type { Answer } from '#course/quiz/grade.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { initialPart, pageWork, savedFields, savePart } from '../../ui/frame/saved-part.ts';
 import { Ownership } from '../../ui/progress/ownership.ts';

@@ -1,7 +1,7 @@
 /** The view model of the lab's task pane. */
-import type { StepState } from '../../../course/exercise/attempt.ts';
-import type { Progress } from '../../../course/exercise/progress.ts';
-import type { Slip } from '../../../course/exercise/step-commands.ts';
+import type { StepState } from '#course/exercise/attempt.ts';
+import type { Progress } from '#course/exercise/progress.ts';
+import type { Slip } from '#course/exercise/step-commands.ts';
 
 /** A demonstration shown instead of the learner's attempt: the common mistake, or the recovery from it. */
 export type Demonstration = 'mistake' | 'way-back';

@@ -2,12 +2,12 @@
  * Decides whether it is worth letting simulated time pass in a lab. An input is what the learner did: a typed
  * command, a button of the web interface (which runs a command too), or an injected fault.
  */
-import type { Step } from '../../../course/exercise/exercise.ts';
-import { isReadOnly } from '../../../course/how-to/read-only.ts';
-import { commandsOf } from '../../../course/script/script.ts';
-import type { ShellWorld } from '../../../shell/types.ts';
-import type { Input } from '../../../simulator/kernel/types.ts';
-import { isEventOfType } from '../../../simulator/story/event-steps.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import { isReadOnly } from '#course/how-to/read-only.ts';
+import { commandsOf } from '#course/script/script.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Input } from '#simulator/kernel/types.ts';
+import { isEventOfType } from '#simulator/story/event-steps.ts';
 
 type World = Readonly<ShellWorld>;
 

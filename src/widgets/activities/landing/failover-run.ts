@@ -3,10 +3,10 @@
  * guest is back or a time limit is reached.
  */
 import { batch, computed, signal } from '@preact/signals';
-import type { World } from '../../../simulator/cluster.ts';
-import type { Fault } from '../../../simulator/hardware/types.ts';
-import type { Simulation } from '../../../simulator/kernel/simulation.ts';
-import type { Input } from '../../../simulator/kernel/types.ts';
+import type { World } from '#simulator/cluster.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import type { PictureScene } from '../../workbench/picture/usePicture.ts';
 
@@ -48,9 +48,7 @@ export class FailoverRun implements PictureScene {
   }
 
   async wake(): Promise<void> {
-    const { startDualNode } = await importWithRetry(
-      () => import('../../../simulator/experiments/dual-node.ts'),
-    );
+    const { startDualNode } = await importWithRetry(() => import('#simulator/experiments/dual-node.ts'));
     this.#start = startDualNode;
     if (!this.#simulation) this.reset();
   }

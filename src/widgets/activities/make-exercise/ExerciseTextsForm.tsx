@@ -1,9 +1,9 @@
 /** The form for an exercise's title, and for the task, goals and hints of each step. */
 import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
-import type { WrittenCheck } from '../../../course/exercise/check.ts';
-import { goalKey } from '../../../course/make-exercise/goal-key.ts';
-import type { FormTexts, StepFormTexts } from '../../../course/make-exercise/write-file.ts';
+import type { WrittenCheck } from '#course/exercise/check.ts';
+import { goalKey } from '#course/make-exercise/goal-key.ts';
+import type { FormTexts, StepFormTexts } from '#course/make-exercise/write-file.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import '../../ui/controls/fields.css';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';

@@ -1,6 +1,6 @@
 /** Lets the trainer choose each recorded step's goals from the checks whose result changed during that step. */
-import type { GoalOffer } from '../../../course/make-exercise/goals.ts';
-import type { RecordedExercise } from '../../../course/make-exercise/record.ts';
+import type { GoalOffer } from '#course/make-exercise/goals.ts';
+import type { RecordedExercise } from '#course/make-exercise/record.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';

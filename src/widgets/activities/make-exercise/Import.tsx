@@ -3,8 +3,8 @@
  * opens an exported draft.
  */
 import { useState } from 'preact/hooks';
-import { DRAFT_BYTES_MAX } from '../../../course/files/draft-file.ts';
-import type { ValidationResult } from '../../../course/make-exercise/validate-file.ts';
+import { DRAFT_BYTES_MAX } from '#course/files/draft-file.ts';
+import type { ValidationResult } from '#course/make-exercise/validate-file.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { Status } from '../../ui/drawings/StatusIcon.tsx';
 import { ownExercises } from '../../ui/files/document-store.ts';

@@ -1,5 +1,5 @@
 /** The workbench on which a trainer records an exercise. */
-import type { Start } from '../../../course/start/start.ts';
+import type { Start } from '#course/start/start.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import type { WorkbenchProps } from '../../workbench/props.ts';

@@ -1,7 +1,7 @@
 /** Lists the exercises saved in this browser, with actions to share, edit, delete and import them. */
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { ExerciseFile } from '../../../course/exercise/schema.ts';
-import type { ValidationResult } from '../../../course/make-exercise/validate-file.ts';
+import type { ExerciseFile } from '#course/exercise/schema.ts';
+import type { ValidationResult } from '#course/make-exercise/validate-file.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { ownExercises } from '../../ui/files/document-store.ts';

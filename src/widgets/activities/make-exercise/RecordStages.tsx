@@ -3,7 +3,7 @@
  */
 import { Flag } from 'lucide-preact';
 import { useMemo, useState } from 'preact/hooks';
-import { type Action, actionsOf, busyHost, type Mark } from '../../../course/make-exercise/marks.ts';
+import { type Action, actionsOf, busyHost, type Mark } from '#course/make-exercise/marks.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { Select } from '../../ui/controls/Select.tsx';

@@ -1,6 +1,6 @@
 /** Validates exercise files in a web worker, and shows the progress and the problems found. */
 import { useEffect, useRef } from 'preact/hooks';
-import type { ValidationRequest, ValidationResult } from '../../../course/make-exercise/validate-file.ts';
+import type { ValidationRequest, ValidationResult } from '#course/make-exercise/validate-file.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { JobBar } from '../../ui/job/JobBar.tsx';

@@ -1,8 +1,8 @@
 /** The stages of "Make an exercise" after recording: choosing goals, writing texts, checking and sharing. */
 import { useMemo, useState } from 'preact/hooks';
-import type { RecordedExercise } from '../../../course/make-exercise/record.ts';
-import type { ValidationResult } from '../../../course/make-exercise/validate-file.ts';
-import type { FormTexts } from '../../../course/make-exercise/write-file.ts';
+import type { RecordedExercise } from '#course/make-exercise/record.ts';
+import type { ValidationResult } from '#course/make-exercise/validate-file.ts';
+import type { FormTexts } from '#course/make-exercise/write-file.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Choice } from '../../ui/controls/Choice.tsx';
 import { Status } from '../../ui/drawings/StatusIcon.tsx';

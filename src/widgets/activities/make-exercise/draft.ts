@@ -3,8 +3,8 @@
  * simulator run, separately from the saved progress.
  */
 import * as z from 'zod/mini';
-import { parseJson } from '../../../course/base/json.ts';
-import { draftFile } from '../../../course/files/draft-file.ts';
+import { parseJson } from '#course/base/json.ts';
+import { draftFile } from '#course/files/draft-file.ts';
 import { readStored, storeOrReport } from '../../ui/frame/unsaved.ts';
 
 const DRAFT_KEY = 'quorate.presenter.maker';

@@ -3,14 +3,14 @@
  * this module is imported on demand.
  */
 
-export { BYTES_MAX, readYaml } from '../../../course/exercise/read.ts';
-export { readStandaloneExercise } from '../../../course/make-exercise/standalone-exercise.ts';
+export { BYTES_MAX, readYaml } from '#course/exercise/read.ts';
+export { readStandaloneExercise } from '#course/make-exercise/standalone-exercise.ts';
 export {
   formTextsOf,
   rewriteId,
   rewriteTexts,
   uniqueExerciseId,
   writeExercise,
-} from '../../../course/make-exercise/write-file.ts';
+} from '#course/make-exercise/write-file.ts';
 export { checkSentences } from '../../ui/text/check-sentences.ts';
 export { goalText } from './goal-text.ts';

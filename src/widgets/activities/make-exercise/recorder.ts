@@ -1,16 +1,12 @@
 /** Converts the trainer's run into an exercise. This needs the whole simulator, so the module is imported on demand. */
 
-import type { Task } from '../../../course/base/task.ts';
-import type { RecordedRun } from '../../../course/demo/clicks-as-commands.ts';
-import type { Mark } from '../../../course/make-exercise/marks.ts';
-import {
-  type ProgressProblem,
-  type RecordedExercise,
-  recordExercise,
-} from '../../../course/make-exercise/record.ts';
-import type { Start } from '../../../course/start/start.ts';
-import '../../../shell/programs/index.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import type { Task } from '#course/base/task.ts';
+import type { RecordedRun } from '#course/demo/clicks-as-commands.ts';
+import type { Mark } from '#course/make-exercise/marks.ts';
+import { type ProgressProblem, type RecordedExercise, recordExercise } from '#course/make-exercise/record.ts';
+import type { Start } from '#course/start/start.ts';
+import '#shell/programs/index.ts';
+import type { Lang } from '#i18n/language.ts';
 import { loadSetup } from '../../workbench/exercises.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
 

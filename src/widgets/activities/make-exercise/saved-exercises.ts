@@ -3,7 +3,7 @@
  * task pane and the list of saved exercises.
  */
 import { signal } from '@preact/signals';
-import { fileNameOf } from '../../../course/files/file-name.ts';
+import { fileNameOf } from '#course/files/file-name.ts';
 import { ownExercises } from '../../ui/files/document-store.ts';
 import type { DraftWithRun } from './draft.ts';
 

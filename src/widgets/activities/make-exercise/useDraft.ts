@@ -4,7 +4,7 @@
  */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { marksWithin } from '../../../course/make-exercise/marks.ts';
+import { marksWithin } from '#course/make-exercise/marks.ts';
 import { useConfirm } from '../../ui/controls/useConfirm.tsx';
 import { ownExercises } from '../../ui/files/document-store.ts';
 import { partInAddress, writePart } from '../../ui/frame/address.ts';

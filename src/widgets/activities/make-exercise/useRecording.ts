@@ -3,7 +3,7 @@
  * change.
  */
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import type { Mark } from '../../../course/make-exercise/marks.ts';
+import type { Mark } from '#course/make-exercise/marks.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { TaskRunner } from '../../workbench/scene/task-runner.ts';

@@ -3,15 +3,15 @@
  * also override the pasted output, to try an improvement.
  */
 
-import type { Assumptions, Cluster } from '../../../my-cluster/assumptions.ts';
-import { ASSUMPTION_RANGES, STORAGE_GUESSES } from '../../../my-cluster/assumptions.ts';
-import { storageSystems } from '../../../my-cluster/report/failures.ts';
-import { withAssumedStorage } from '../../../my-cluster/simulated-copy/guests.ts';
+import type { Assumptions, Cluster } from '#my-cluster/assumptions.ts';
+import { ASSUMPTION_RANGES, STORAGE_GUESSES } from '#my-cluster/assumptions.ts';
+import { storageSystems } from '#my-cluster/report/failures.ts';
+import { withAssumedStorage } from '#my-cluster/simulated-copy/guests.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import '../../ui/controls/fields.css';
-import { lacksDiskSize } from '../../../my-cluster/sentences/assumed-text.ts';
-import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
+import { lacksDiskSize } from '#my-cluster/sentences/assumed-text.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { Select } from '../../ui/controls/Select.tsx';
 import { WholeNumberField } from '../../ui/controls/WholeNumberField.tsx';
 

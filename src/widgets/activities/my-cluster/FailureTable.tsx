@@ -1,9 +1,9 @@
 /** The "My cluster" report's table of simulated failures and their effects, with equal rows merged. */
 import { useMemo, useState } from 'preact/hooks';
-import type { Cluster } from '../../../my-cluster/assumptions.ts';
-import type { Row } from '../../../my-cluster/report/types.ts';
-import { type Finding, type TableRow, tableOf } from '../../../my-cluster/sentences/report-text.ts';
-import { type ClusterTexts, myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
+import type { Cluster } from '#my-cluster/assumptions.ts';
+import type { Row } from '#my-cluster/report/types.ts';
+import { type Finding, type TableRow, tableOf } from '#my-cluster/sentences/report-text.ts';
+import { type ClusterTexts, myClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { useModule } from '../../ui/frame/useModule.ts';

@@ -3,12 +3,12 @@
  * after the fix.
  */
 import { useMemo } from 'preact/hooks';
-import type { Cluster } from '../../../my-cluster/assumptions.ts';
-import type { Row } from '../../../my-cluster/report/types.ts';
-import { type Change, changesOf, harmText, riskChangeText } from '../../../my-cluster/sentences/fix-text.ts';
-import { type Assessment, assess, type Finding } from '../../../my-cluster/sentences/report-text.ts';
-import type { RowText } from '../../../my-cluster/sentences/row-text.ts';
-import type { ClusterTexts } from '../../../my-cluster/sentences/texts.ts';
+import type { Cluster } from '#my-cluster/assumptions.ts';
+import type { Row } from '#my-cluster/report/types.ts';
+import { type Change, changesOf, harmText, riskChangeText } from '#my-cluster/sentences/fix-text.ts';
+import { type Assessment, assess, type Finding } from '#my-cluster/sentences/report-text.ts';
+import type { RowText } from '#my-cluster/sentences/row-text.ts';
+import type { ClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { Table } from '../../ui/readouts/Table.tsx';
 import { Progress } from './Progress.tsx';

@@ -3,17 +3,17 @@
  * page; only what is parsed from it is stored or put into links.
  */
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Cluster } from '../../../my-cluster/assumptions.ts';
-import { defaultAssumptions } from '../../../my-cluster/assumptions.ts';
-import type { LineRange, Paste } from '../../../my-cluster/parse/paste.ts';
-import { importCluster } from '../../../my-cluster/resolve/resolve.ts';
-import { refusalText } from '../../../my-cluster/sentences/input-text.ts';
+import type { Cluster } from '#my-cluster/assumptions.ts';
+import { defaultAssumptions } from '#my-cluster/assumptions.ts';
+import type { LineRange, Paste } from '#my-cluster/parse/paste.ts';
+import { importCluster } from '#my-cluster/resolve/resolve.ts';
+import { refusalText } from '#my-cluster/sentences/input-text.ts';
 import { useConfirm } from '../../ui/controls/useConfirm.tsx';
 import { onAddressChange, partInAddress, writePart } from '../../ui/frame/address.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import './my-cluster.css';
-import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { saveClusterOnLanguageSwitch, takeSavedCluster } from './language-switch.ts';
 import { PasteForm } from './PasteForm.tsx';
 import { Report } from './Report.tsx';

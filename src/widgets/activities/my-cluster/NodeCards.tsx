@@ -4,11 +4,11 @@
  */
 
 import { useMemo } from 'preact/hooks';
-import type { Cluster } from '../../../my-cluster/assumptions.ts';
-import type { Guest, Pool } from '../../../my-cluster/inventory.ts';
-import { poolText } from '../../../my-cluster/sentences/input-text.ts';
-import { guestLabel, guestSummary } from '../../../my-cluster/sentences/names.ts';
-import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
+import type { Cluster } from '#my-cluster/assumptions.ts';
+import type { Guest, Pool } from '#my-cluster/inventory.ts';
+import { poolText } from '#my-cluster/sentences/input-text.ts';
+import { guestLabel, guestSummary } from '#my-cluster/sentences/names.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { GuestPill, NodeBox, QDeviceMark } from '../../ui/drawings/Node.tsx';
 import { Status } from '../../ui/drawings/StatusIcon.tsx';
 import { useLang } from '../../ui/frame/lang.ts';

@@ -1,12 +1,12 @@
 /** The form for pasting or uploading a cluster's command output, with the shell command that collects that output. */
 import type { RefObject } from 'preact';
 import { useRef } from 'preact/hooks';
-import { decodeText } from '../../../course/files/decode-text.ts';
-import { COLLECT_COMMAND } from '../../../my-cluster/collect-command.ts';
-import { LIMITS } from '../../../my-cluster/limits.ts';
-import { screenText } from '../../../my-cluster/parse/terminal-log.ts';
-import { refusalText } from '../../../my-cluster/sentences/input-text.ts';
-import type { ClusterTexts } from '../../../my-cluster/sentences/texts.ts';
+import { decodeText } from '#course/files/decode-text.ts';
+import { COLLECT_COMMAND } from '#my-cluster/collect-command.ts';
+import { LIMITS } from '#my-cluster/limits.ts';
+import { screenText } from '#my-cluster/parse/terminal-log.ts';
+import { refusalText } from '#my-cluster/sentences/input-text.ts';
+import type { ClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useConfirm } from '../../ui/controls/useConfirm.tsx';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';

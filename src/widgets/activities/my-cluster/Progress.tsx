@@ -1,5 +1,5 @@
 /** Shows a simulation's progress, or the reason why it stopped. */
-import type { ClusterTexts } from '../../../my-cluster/sentences/texts.ts';
+import type { ClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { JobBar } from '../../ui/job/JobBar.tsx';
 import type { FailureSimulation } from './useSimulation.ts';
 

@@ -1,7 +1,7 @@
 /** Lists the pasted lines that were read, ignored or unclear. A line number selects its lines in the paste box. */
-import type { LineRange, Paste } from '../../../my-cluster/parse/paste.ts';
-import { rangeText } from '../../../my-cluster/sentences/input-text.ts';
-import type { ClusterTexts } from '../../../my-cluster/sentences/texts.ts';
+import type { LineRange, Paste } from '#my-cluster/parse/paste.ts';
+import { rangeText } from '#my-cluster/sentences/input-text.ts';
+import type { ClusterTexts } from '#my-cluster/sentences/texts.ts';
 
 const ENTRIES_SHOWN = 40;
 

@@ -3,13 +3,13 @@
  * input.
  */
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Assumptions, Cluster } from '../../../my-cluster/assumptions.ts';
-import type { LineRange, Paste } from '../../../my-cluster/parse/paste.ts';
-import { assumedSentences } from '../../../my-cluster/sentences/assumed-text.ts';
-import { neverChecked } from '../../../my-cluster/sentences/never-checked.ts';
-import { assess, dateText, isoDay, titleText } from '../../../my-cluster/sentences/report-text.ts';
-import { type ClusterTexts, myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
-import { withAssumedStorage } from '../../../my-cluster/simulated-copy/guests.ts';
+import type { Assumptions, Cluster } from '#my-cluster/assumptions.ts';
+import type { LineRange, Paste } from '#my-cluster/parse/paste.ts';
+import { assumedSentences } from '#my-cluster/sentences/assumed-text.ts';
+import { neverChecked } from '#my-cluster/sentences/never-checked.ts';
+import { assess, dateText, isoDay, titleText } from '#my-cluster/sentences/report-text.ts';
+import { type ClusterTexts, myClusterTexts } from '#my-cluster/sentences/texts.ts';
+import { withAssumedStorage } from '#my-cluster/simulated-copy/guests.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';

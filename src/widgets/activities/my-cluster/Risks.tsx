@@ -1,11 +1,11 @@
 /** Lists the risks found in a pasted cluster by severity, each with its fix. */
 import { Fragment } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import type { Cluster } from '../../../my-cluster/assumptions.ts';
-import type { Row } from '../../../my-cluster/report/types.ts';
-import { withFix } from '../../../my-cluster/risks/fixed.ts';
-import { type Assessment, commandBlocks, type Finding } from '../../../my-cluster/sentences/report-text.ts';
-import { type ClusterTexts, myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
+import type { Cluster } from '#my-cluster/assumptions.ts';
+import type { Row } from '#my-cluster/report/types.ts';
+import { withFix } from '#my-cluster/risks/fixed.ts';
+import { type Assessment, commandBlocks, type Finding } from '#my-cluster/sentences/report-text.ts';
+import { type ClusterTexts, myClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';

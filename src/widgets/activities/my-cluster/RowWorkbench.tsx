@@ -3,14 +3,14 @@
  * the user's cluster never reach the URL or storage.
  */
 import { useCallback, useEffect, useMemo, useRef } from 'preact/hooks';
-import type { Cluster } from '../../../my-cluster/assumptions.ts';
-import type { Row } from '../../../my-cluster/report/types.ts';
-import { guestLabel, nameList } from '../../../my-cluster/sentences/names.ts';
-import { rowText } from '../../../my-cluster/sentences/row-text.ts';
-import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
-import { differencesOf } from '../../../my-cluster/simulated-copy/differences.ts';
-import { failureRun } from '../../../my-cluster/simulated-copy/failure-run.ts';
-import { SIMULATED_GUESTS_MAX } from '../../../my-cluster/simulated-copy/guests.ts';
+import type { Cluster } from '#my-cluster/assumptions.ts';
+import type { Row } from '#my-cluster/report/types.ts';
+import { guestLabel, nameList } from '#my-cluster/sentences/names.ts';
+import { rowText } from '#my-cluster/sentences/row-text.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
+import { differencesOf } from '#my-cluster/simulated-copy/differences.ts';
+import { failureRun } from '#my-cluster/simulated-copy/failure-run.ts';
+import { SIMULATED_GUESTS_MAX } from '#my-cluster/simulated-copy/guests.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import type { ClusterView } from '../../workbench/picture/view.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';

@@ -1,8 +1,8 @@
 /** Badges for the overall verdict and for a risk's severity, each with a colour, an icon and a label. */
 
-import type { Tone } from '../../../course/base/tone.ts';
-import type { Assessment } from '../../../my-cluster/sentences/report-text.ts';
-import type { ClusterTexts } from '../../../my-cluster/sentences/texts.ts';
+import type { Tone } from '#course/base/tone.ts';
+import type { Assessment } from '#my-cluster/sentences/report-text.ts';
+import type { ClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { StatusIcon } from '../../ui/drawings/StatusIcon.tsx';
 
 export const SEVERITY_TONES = { critical: 'failed', warning: 'degraded', note: 'unknown' } as const;

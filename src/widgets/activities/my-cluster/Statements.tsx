@@ -1,5 +1,5 @@
 /** Lists the consequences of a failure, each with a status icon. */
-import type { Statement } from '../../../my-cluster/sentences/outcome-text.ts';
+import type { Statement } from '#my-cluster/sentences/outcome-text.ts';
 
 export function Statements({ statements }: { readonly statements: readonly Statement[] }) {
   return (

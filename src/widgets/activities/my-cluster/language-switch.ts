@@ -2,7 +2,7 @@
  * Preserves the "My cluster" report across a language switch, or the reload after a failed download. The cluster
  * stays in session storage only until the next page has opened.
  */
-import type { Cluster } from '../../../my-cluster/assumptions.ts';
+import type { Cluster } from '#my-cluster/assumptions.ts';
 import { readSessionStorage, writeSessionStorage } from '../../ui/browser/web-storage.ts';
 import { RELOAD_EVENT } from '../../ui/frame/download-notice.ts';
 import { fragmentTo, parseFragment, readPart } from '../../ui/frame/fragment.ts';

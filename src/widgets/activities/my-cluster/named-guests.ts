@@ -1,5 +1,5 @@
-import type { Guest } from '../../../my-cluster/inventory.ts';
-import { guestLabel } from '../../../my-cluster/sentences/names.ts';
+import type { Guest } from '#my-cluster/inventory.ts';
+import { guestLabel } from '#my-cluster/sentences/names.ts';
 import type { ClusterView, GuestItem } from '../../workbench/picture/view.ts';
 
 const GUEST_IN_TEXT = /\b(?:VM|CT)\s(\d+)\b/g;

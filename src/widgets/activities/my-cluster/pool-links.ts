@@ -3,21 +3,16 @@
  * tool's own reader finds in the text, so a pool that it would refuse gets none. They hold no real names.
  */
 
-import { gameAdapter } from '../../../course/models/expand-pool/adapter.ts';
-import { mayBoot } from '../../../course/models/expand-pool/boot-pool.ts';
-import type { OwnPool } from '../../../course/models/expand-pool/own-pool.ts';
-import { anonymised } from '../../../course/models/expand-pool/real-names.ts';
-import { diskSizeRange } from '../../../course/models/pool-setup/design.ts';
-import type { Cluster } from '../../../my-cluster/assumptions.ts';
-import type { Pool } from '../../../my-cluster/inventory.ts';
-import {
-  type PoolReading,
-  type ReadPool,
-  readPools,
-  unsizedVdevs,
-} from '../../../my-cluster/pasted-pools.ts';
-import { setupOfShown } from '../../../my-cluster/pool-text/setup.ts';
-import { safeName } from '../../../my-cluster/resolve/names.ts';
+import { gameAdapter } from '#course/models/expand-pool/adapter.ts';
+import { mayBoot } from '#course/models/expand-pool/boot-pool.ts';
+import type { OwnPool } from '#course/models/expand-pool/own-pool.ts';
+import { anonymised } from '#course/models/expand-pool/real-names.ts';
+import { diskSizeRange } from '#course/models/pool-setup/design.ts';
+import type { Cluster } from '#my-cluster/assumptions.ts';
+import type { Pool } from '#my-cluster/inventory.ts';
+import { type PoolReading, type ReadPool, readPools, unsizedVdevs } from '#my-cluster/pasted-pools.ts';
+import { setupOfShown } from '#my-cluster/pool-text/setup.ts';
+import { safeName } from '#my-cluster/resolve/names.ts';
 import { formatFragment, fragmentTo, parseFragment, withChecksum, withPart } from '../../authoring.ts';
 import { type Settings, TOOL_ID, toolCodec } from '../../explorables/zfs/expand-pool/settings.ts';
 import { encodePool, POOL_FRAGMENT_KEY } from '../../explorables/zfs/pool-setup/pool-link.ts';

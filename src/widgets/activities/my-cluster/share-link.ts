@@ -1,13 +1,13 @@
 /** Encodes a cluster's inventory and assumptions as compressed JSON for a share link, and decodes them. */
 import { inflateSync, strFromU8 } from 'fflate';
 import * as z from 'zod/mini';
-import { fromBase64Url } from '../../../course/files/base64-url.ts';
-import { packFile, unpackFile } from '../../../course/files/packed.ts';
-import { anonymise } from '../../../my-cluster/anonymise.ts';
-import type { Cluster } from '../../../my-cluster/assumptions.ts';
-import { assumptionsSchema } from '../../../my-cluster/assumptions.ts';
-import { inventorySchema } from '../../../my-cluster/inventory.ts';
-import { migrateClusterLink } from '../../../my-cluster/migrate-link.ts';
+import { fromBase64Url } from '#course/files/base64-url.ts';
+import { packFile, unpackFile } from '#course/files/packed.ts';
+import { anonymise } from '#my-cluster/anonymise.ts';
+import type { Cluster } from '#my-cluster/assumptions.ts';
+import { assumptionsSchema } from '#my-cluster/assumptions.ts';
+import { inventorySchema } from '#my-cluster/inventory.ts';
+import { migrateClusterLink } from '#my-cluster/migrate-link.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 
 export const WIDGET_ID = 'my-cluster';

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import type { Cluster } from '../../../my-cluster/assumptions.ts';
-import type { ReportPart, Row } from '../../../my-cluster/report/types.ts';
+import type { Cluster } from '#my-cluster/assumptions.ts';
+import type { ReportPart, Row } from '#my-cluster/report/types.ts';
 import { type Phase, useJob } from '../../ui/job/useJob.ts';
 
 export interface FailureSimulation {

@@ -3,14 +3,14 @@
  * the recorded inputs (`journal`). Nothing done here is stored.
  */
 import { useEffect, useRef } from 'preact/hooks';
-import type { AssignedTask } from '../../../course/assignment/assignment.ts';
-import type { Journal } from '../../../course/assignment/hand-in.ts';
-import { runOf } from '../../../course/assignment/journal.ts';
-import type { TaskResult } from '../../../course/assignment/result.ts';
-import { gradedJournal } from '../../../course/assignment/table.ts';
-import { fingerprintOf } from '../../../course/base/fingerprint.ts';
-import { encodeRun } from '../../../course/run/saved-run.ts';
-import type { Start } from '../../../course/start/start.ts';
+import type { AssignedTask } from '#course/assignment/assignment.ts';
+import type { Journal } from '#course/assignment/hand-in.ts';
+import { runOf } from '#course/assignment/journal.ts';
+import type { TaskResult } from '#course/assignment/result.ts';
+import { gradedJournal } from '#course/assignment/table.ts';
+import { fingerprintOf } from '#course/base/fingerprint.ts';
+import { encodeRun } from '#course/run/saved-run.ts';
+import type { Start } from '#course/start/start.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { resetTabs } from '../../workbench/browser.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';

@@ -1,10 +1,10 @@
 /** A dialog with the details of one cell of the results table, and a button that opens the attempt in the workbench. */
 import { useMemo, useState } from 'preact/hooks';
-import type { AssignedTask } from '../../../course/assignment/assignment.ts';
-import { plainText } from '../../../course/assignment/plain-text.ts';
-import { type ReceivedHandIn, unpackWork } from '../../../course/assignment/received.ts';
-import type { TaskResult } from '../../../course/assignment/result.ts';
-import type { Start } from '../../../course/start/start.ts';
+import type { AssignedTask } from '#course/assignment/assignment.ts';
+import { plainText } from '#course/assignment/plain-text.ts';
+import { type ReceivedHandIn, unpackWork } from '#course/assignment/received.ts';
+import type { TaskResult } from '#course/assignment/result.ts';
+import type { Start } from '#course/start/start.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Dialog } from '../../ui/frame/Dialog.tsx';
 import { useLang } from '../../ui/frame/lang.ts';

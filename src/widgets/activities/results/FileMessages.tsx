@@ -1,7 +1,7 @@
 /** Lists each dropped file that is missing from the results table, with its name and the reason. */
-import { HAND_INS_MAX, type Inbox, type RejectedFile } from '../../../course/assignment/inbox.ts';
-import { plainText } from '../../../course/assignment/plain-text.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { HAND_INS_MAX, type Inbox, type RejectedFile } from '#course/assignment/inbox.ts';
+import { plainText } from '#course/assignment/plain-text.ts';
+import type { Lang } from '#i18n/language.ts';
 import { StatusIcon } from '../../ui/drawings/StatusIcon.tsx';
 import { fileProblemText } from '../../ui/files/texts.ts';
 import { useLang } from '../../ui/frame/lang.ts';

@@ -1,9 +1,9 @@
 /** The full grading result of one attempt, for the details dialog and the workbench's task pane. */
-import type { AssignedTask } from '../../../course/assignment/assignment.ts';
-import { plainText } from '../../../course/assignment/plain-text.ts';
-import type { GradedItem, TaskResult } from '../../../course/assignment/result.ts';
-import { isAttempt } from '../../../course/assignment/table.ts';
-import { PASS_PERCENT } from '../../../course/progress/progress.ts';
+import type { AssignedTask } from '#course/assignment/assignment.ts';
+import { plainText } from '#course/assignment/plain-text.ts';
+import type { GradedItem, TaskResult } from '#course/assignment/result.ts';
+import { isAttempt } from '#course/assignment/table.ts';
+import { PASS_PERCENT } from '#course/progress/progress.ts';
 import { Status } from '../../ui/drawings/StatusIcon.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';

@@ -1,7 +1,7 @@
 /** Lists the goals and questions of an assignment that the most learners missed. */
-import type { AssignedTask } from '../../../course/assignment/assignment.ts';
-import { plainText } from '../../../course/assignment/plain-text.ts';
-import { type Grades, missedItems } from '../../../course/assignment/table.ts';
+import type { AssignedTask } from '#course/assignment/assignment.ts';
+import { plainText } from '#course/assignment/plain-text.ts';
+import { type Grades, missedItems } from '#course/assignment/table.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { isQuestionTask, resultsTexts, taskTitle } from './texts.ts';

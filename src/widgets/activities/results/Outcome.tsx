@@ -1,7 +1,7 @@
 /** The short form of a task's result, for table cells and the details dialog. */
-import type { AssignedTask } from '../../../course/assignment/assignment.ts';
-import type { TaskResult, TaskStatus } from '../../../course/assignment/result.ts';
-import { isAttempt, metCount } from '../../../course/assignment/table.ts';
+import type { AssignedTask } from '#course/assignment/assignment.ts';
+import type { TaskResult, TaskStatus } from '#course/assignment/result.ts';
+import { isAttempt, metCount } from '#course/assignment/table.ts';
 import { Status, type Tone } from '../../ui/drawings/StatusIcon.tsx';
 import { isQuestionTask, type ResultsTexts } from './texts.ts';
 

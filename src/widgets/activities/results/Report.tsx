@@ -1,13 +1,13 @@
 /** The results of one assignment: progress, the table, what most people missed, and the export. */
 import { Download, Printer } from 'lucide-preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Assignment } from '../../../course/assignment/assignment.ts';
-import { handInsFor } from '../../../course/assignment/inbox.ts';
-import { plainText } from '../../../course/assignment/plain-text.ts';
-import type { ReceivedHandIn } from '../../../course/assignment/received.ts';
-import { rowsOf } from '../../../course/assignment/table.ts';
-import type { TicketEntry } from '../../../course/drill/tickets.ts';
-import { fileNameOf } from '../../../course/files/file-name.ts';
+import type { Assignment } from '#course/assignment/assignment.ts';
+import { handInsFor } from '#course/assignment/inbox.ts';
+import { plainText } from '#course/assignment/plain-text.ts';
+import type { ReceivedHandIn } from '#course/assignment/received.ts';
+import { rowsOf } from '#course/assignment/table.ts';
+import type { TicketEntry } from '#course/drill/tickets.ts';
+import { fileNameOf } from '#course/files/file-name.ts';
 import { startOf } from '../../study/grading/grading.ts';
 import { saveFile } from '../../ui/browser/save-file.ts';
 import { Button } from '../../ui/controls/Button.tsx';

@@ -9,9 +9,9 @@ import {
   handInsFor,
   shownAssignmentId,
   withoutHandIn,
-} from '../../../course/assignment/inbox.ts';
-import { plainText } from '../../../course/assignment/plain-text.ts';
-import type { TicketEntry } from '../../../course/drill/tickets.ts';
+} from '#course/assignment/inbox.ts';
+import { plainText } from '#course/assignment/plain-text.ts';
+import type { TicketEntry } from '#course/drill/tickets.ts';
 import { Select } from '../../ui/controls/Select.tsx';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';

@@ -1,11 +1,11 @@
 /** The results table of an assignment: a row per learner's submission, a column per task, and totals. */
 import { X } from 'lucide-preact';
 import { useMemo } from 'preact/hooks';
-import type { AssignedTask } from '../../../course/assignment/assignment.ts';
-import { plainText } from '../../../course/assignment/plain-text.ts';
-import type { ReceivedHandIn } from '../../../course/assignment/received.ts';
-import { type Grades, type Row, scoreOf, totalOf } from '../../../course/assignment/table.ts';
-import { helpVerdict } from '../../../course/progress/help.ts';
+import type { AssignedTask } from '#course/assignment/assignment.ts';
+import { plainText } from '#course/assignment/plain-text.ts';
+import type { ReceivedHandIn } from '#course/assignment/received.ts';
+import { type Grades, type Row, scoreOf, totalOf } from '#course/assignment/table.ts';
+import { helpVerdict } from '#course/progress/help.ts';
 import { Status } from '../../ui/drawings/StatusIcon.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';

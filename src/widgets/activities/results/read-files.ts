@@ -2,10 +2,10 @@
  * Parses the assignment files and hand-ins (the learners' submitted work) dropped on the results page. This needs the
  * schemas, so the module is loaded on demand.
  */
-import { readAssignment } from '../../../course/assignment/assignment.ts';
-import { HAND_IN_FILE } from '../../../course/assignment/hand-in.ts';
-import { type Inbox, withKnownAssignment } from '../../../course/assignment/inbox.ts';
-import { type DroppedFile, readDroppedFile } from '../../../course/assignment/received.ts';
+import { readAssignment } from '#course/assignment/assignment.ts';
+import { HAND_IN_FILE } from '#course/assignment/hand-in.ts';
+import { type Inbox, withKnownAssignment } from '#course/assignment/inbox.ts';
+import { type DroppedFile, readDroppedFile } from '#course/assignment/received.ts';
 import { ownAssignments } from '../../ui/files/document-store.ts';
 import { readText } from '../../ui/files/read-text.ts';
 

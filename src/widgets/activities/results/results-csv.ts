@@ -1,11 +1,11 @@
 /** The results table as CSV: a row for each hand-in, and a group of columns for each task. */
-import type { AssignedTask } from '../../../course/assignment/assignment.ts';
-import { type CsvCell, writeCsv } from '../../../course/assignment/csv.ts';
-import { plainText } from '../../../course/assignment/plain-text.ts';
-import type { ReceivedHandIn } from '../../../course/assignment/received.ts';
-import type { TaskResult } from '../../../course/assignment/result.ts';
-import { type Grades, isAttempt, metCount, type Row, scoreOf } from '../../../course/assignment/table.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import type { AssignedTask } from '#course/assignment/assignment.ts';
+import { type CsvCell, writeCsv } from '#course/assignment/csv.ts';
+import { plainText } from '#course/assignment/plain-text.ts';
+import type { ReceivedHandIn } from '#course/assignment/received.ts';
+import type { TaskResult } from '#course/assignment/result.ts';
+import { type Grades, isAttempt, metCount, type Row, scoreOf } from '#course/assignment/table.ts';
+import type { Lang } from '#i18n/language.ts';
 import { helpText, isQuestionTask, noteTexts, type ResultsTexts, resultsTexts, taskTitle } from './texts.ts';
 
 const PERSON_COLUMNS = ['name', 'time', 'file', 'namesake', 'passed', 'checked'] as const;

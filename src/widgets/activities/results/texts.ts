@@ -1,18 +1,18 @@
 /** The texts for results, shared by the table, the details and the CSV file. */
 import de from '#content/i18n/results.de.json' with { type: 'json' };
 import en from '#content/i18n/results.en.json' with { type: 'json' };
-import type { AssignedTask } from '../../../course/assignment/assignment.ts';
-import type { TaskVerdict } from '../../../course/assignment/grade/material.ts';
-import { plainText } from '../../../course/assignment/plain-text.ts';
+import type { AssignedTask } from '#course/assignment/assignment.ts';
+import type { TaskVerdict } from '#course/assignment/grade/material.ts';
+import { plainText } from '#course/assignment/plain-text.ts';
 import {
   CORRECTION_KINDS,
   HELP_KINDS,
   type Help,
   type HelpKind,
   helpVerdict,
-} from '../../../course/progress/help.ts';
-import { type Lang, LOCALES } from '../../../i18n/language.ts';
-import { type Texts, textsFor } from '../../../i18n/texts.ts';
+} from '#course/progress/help.ts';
+import { type Lang, LOCALES } from '#i18n/language.ts';
+import { type Texts, textsFor } from '#i18n/texts.ts';
 
 export type ResultsTexts = Texts<keyof typeof en>;
 

@@ -1,9 +1,9 @@
 /** Grades the hand-ins (the learners' submitted work) that have no result yet, in batches in a web worker. */
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Assignment } from '../../../course/assignment/assignment.ts';
-import { Gradebook, nextBatch } from '../../../course/assignment/gradebook.ts';
-import type { ReceivedHandIn } from '../../../course/assignment/received.ts';
-import type { TicketEntry } from '../../../course/drill/tickets.ts';
+import type { Assignment } from '#course/assignment/assignment.ts';
+import { Gradebook, nextBatch } from '#course/assignment/gradebook.ts';
+import type { ReceivedHandIn } from '#course/assignment/received.ts';
+import type { TicketEntry } from '#course/drill/tickets.ts';
 import {
   type GradePart,
   type GradeRequest,

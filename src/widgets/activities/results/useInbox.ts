@@ -3,8 +3,8 @@
  * in this browser. Nothing is persisted, so it asks before hand-ins are removed.
  */
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { EMPTY_INBOX, type Inbox, withFile, withPinnedAssignment } from '../../../course/assignment/inbox.ts';
-import type { DroppedFile } from '../../../course/assignment/received.ts';
+import { EMPTY_INBOX, type Inbox, withFile, withPinnedAssignment } from '#course/assignment/inbox.ts';
+import type { DroppedFile } from '#course/assignment/received.ts';
 import { useConfirm } from '../../ui/controls/useConfirm.tsx';
 import { onAddressChange, partInAddress } from '../../ui/frame/address.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';

@@ -4,11 +4,11 @@
  */
 
 import { useMemo, useState } from 'preact/hooks';
-import { otherJobs } from '../../../course/drill/other-jobs.ts';
-import { JOB_MS } from '../../../course/drill/remote-hands.ts';
-import { faultLabel } from '../../../course/exercise/sentence.ts';
-import type { ClusterSpec } from '../../../simulator/scenario.ts';
-import { ROOT_PASSWORD } from '../../../simulator/scenarios/root-password.ts';
+import { otherJobs } from '#course/drill/other-jobs.ts';
+import { JOB_MS } from '#course/drill/remote-hands.ts';
+import { faultLabel } from '#course/exercise/sentence.ts';
+import type { ClusterSpec } from '#simulator/scenario.ts';
+import { ROOT_PASSWORD } from '#simulator/scenarios/root-password.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { checkSentences } from '../../ui/text/check-sentences.ts';

@@ -4,9 +4,9 @@
  */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import type { ExerciseFile } from '../../../course/exercise/schema.ts';
-import { bindStandalone, standaloneIncident } from '../../../course/make-exercise/standalone-exercise.ts';
-import type { Start } from '../../../course/start/start.ts';
+import type { ExerciseFile } from '#course/exercise/schema.ts';
+import { bindStandalone, standaloneIncident } from '#course/make-exercise/standalone-exercise.ts';
+import type { Start } from '#course/start/start.ts';
 import { checkSentences } from '../../ui/text/check-sentences.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
 import { TaskRunner } from '../../workbench/scene/task-runner.ts';

@@ -3,9 +3,9 @@
  * exercise) hides the cluster's state until it is solved.
  */
 import { useEffect, useMemo } from 'preact/hooks';
-import type { Exercise } from '../../../course/exercise/exercise.ts';
-import type { Start } from '../../../course/start/start.ts';
-import { specOf } from '../../../shell/on-demand.ts';
+import type { Exercise } from '#course/exercise/exercise.ts';
+import type { Start } from '#course/start/start.ts';
+import { specOf } from '#shell/on-demand.ts';
 import type { WorkbenchProps } from '../../workbench/props.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { ServerRoom } from '../drill/ServerRoom.tsx';

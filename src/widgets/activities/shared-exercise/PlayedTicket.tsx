@@ -1,5 +1,5 @@
 /** Runs a shared or assigned troubleshooting ticket in the drill workbench. */
-import type { Incident } from '../../../course/drill/incident.ts';
+import type { Incident } from '#course/drill/incident.ts';
 import { TicketWorkbench } from '../drill/DrillView.tsx';
 import type { ExercisePageContext } from './page-context.ts';
 import { ticketStore } from './saved-attempt.ts';

@@ -1,8 +1,8 @@
 /** The verdict after the last step of an exercise, with its reasons. */
 import { useEffect, useState } from 'preact/hooks';
-import type { TaskVerdict } from '../../../course/assignment/grade/material.ts';
-import type { Exercise } from '../../../course/exercise/exercise.ts';
-import type { Start } from '../../../course/start/start.ts';
+import type { TaskVerdict } from '#course/assignment/grade/material.ts';
+import type { Exercise } from '#course/exercise/exercise.ts';
+import type { Start } from '#course/start/start.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { useLang } from '../../ui/frame/lang.ts';

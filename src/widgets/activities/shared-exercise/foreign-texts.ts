@@ -1,9 +1,9 @@
 /** Marks the texts of an exercise that exist only in another language, so that a screen reader pronounces them right. */
 
-import { fillStrings } from '../../../course/exercise/bind.ts';
-import type { Values } from '../../../course/exercise/exercise.ts';
-import type { ExerciseFile } from '../../../course/exercise/schema.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { fillStrings } from '#course/exercise/bind.ts';
+import type { Values } from '#course/exercise/exercise.ts';
+import type { ExerciseFile } from '#course/exercise/schema.ts';
+import type { Lang } from '#i18n/language.ts';
 
 /** Selects the elements that contain an exercise's texts. */
 const TEXT_CONTAINERS = '[data-pane="guide"], .wb-title, .played-paper';

@@ -1,9 +1,9 @@
 /** Builds the link to a shared exercise, and the error and warning messages for its file. */
 
-import type { YamlWarning } from '../../../course/exercise/yaml-warnings.ts';
-import { packFile } from '../../../course/files/packed.ts';
-import type { StandaloneProblem } from '../../../course/make-exercise/standalone-exercise.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import type { YamlWarning } from '#course/exercise/yaml-warnings.ts';
+import { packFile } from '#course/files/packed.ts';
+import type { StandaloneProblem } from '#course/make-exercise/standalone-exercise.ts';
+import type { Lang } from '#i18n/language.ts';
 import { fileProblemText } from '../../ui/files/texts.ts';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';

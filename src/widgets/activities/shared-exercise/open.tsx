@@ -1,15 +1,12 @@
 /** Opens a shared exercise from a link or a file. Loaded on demand. */
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { fingerprintOf } from '../../../course/base/fingerprint.ts';
-import { BYTES_MAX } from '../../../course/exercise/read.ts';
-import { packFile, unpackFile } from '../../../course/files/packed.ts';
-import type { FileProblem } from '../../../course/files/problem.ts';
-import {
-  readStandaloneExercise,
-  type StandaloneProblem,
-} from '../../../course/make-exercise/standalone-exercise.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { fingerprintOf } from '#course/base/fingerprint.ts';
+import { BYTES_MAX } from '#course/exercise/read.ts';
+import { packFile, unpackFile } from '#course/files/packed.ts';
+import type { FileProblem } from '#course/files/problem.ts';
+import { readStandaloneExercise, type StandaloneProblem } from '#course/make-exercise/standalone-exercise.ts';
+import type { Lang } from '#i18n/language.ts';
 import { useBestAttempts } from '../../study/grading/useBestAttempts.ts';
 import { readText } from '../../ui/files/read-text.ts';
 import { linkWith } from '../../ui/frame/address.ts';

@@ -3,13 +3,13 @@
  * results page.
  */
 
-import { gradeSteps } from '../../../course/assignment/grade/cluster-tasks.ts';
-import type { TaskVerdict } from '../../../course/assignment/grade/material.ts';
-import { runWorkOf } from '../../../course/assignment/run-work.ts';
-import { type Task, waitFor } from '../../../course/base/task.ts';
-import type { Exercise } from '../../../course/exercise/exercise.ts';
-import { stepBaseline } from '../../../course/judge/step-baseline.ts';
-import type { Start } from '../../../course/start/start.ts';
+import { gradeSteps } from '#course/assignment/grade/cluster-tasks.ts';
+import type { TaskVerdict } from '#course/assignment/grade/material.ts';
+import { runWorkOf } from '#course/assignment/run-work.ts';
+import { type Task, waitFor } from '#course/base/task.ts';
+import type { Exercise } from '#course/exercise/exercise.ts';
+import { stepBaseline } from '#course/judge/step-baseline.ts';
+import type { Start } from '#course/start/start.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { checkSentences } from '../../ui/text/check-sentences.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';

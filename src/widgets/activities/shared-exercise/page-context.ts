@@ -1,4 +1,4 @@
-import type { Lang } from '../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import type { LessonLinks } from '../drill/FurtherReading.tsx';
 import type { SavedAttempt } from './saved-attempt.ts';
 

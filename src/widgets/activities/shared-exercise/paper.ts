@@ -1,4 +1,4 @@
-import type { Exercise } from '../../../course/exercise/exercise.ts';
+import type { Exercise } from '#course/exercise/exercise.ts';
 import type { PaperSteps } from '../lab/usePaperProgress.ts';
 
 /** An exercise without a cluster, converted to plain data with precomputed answers. */

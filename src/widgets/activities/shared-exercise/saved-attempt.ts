@@ -4,13 +4,13 @@
  */
 
 import { type Signal, signal } from '@preact/signals';
-import type { Moment } from '../../../course/assignment/hand-in.ts';
-import { answersOf, helpOf, runStatusOf } from '../../../course/assignment/run-work.ts';
-import type { LabEvent } from '../../../course/exercise/credit.ts';
-import type { Exercise } from '../../../course/exercise/exercise.ts';
-import { readProgress, type StepOrder } from '../../../course/exercise/progress.ts';
-import { type Help, type HelpKind, withHelp } from '../../../course/progress/help.ts';
-import type { Answer } from '../../../course/quiz/grade.ts';
+import type { Moment } from '#course/assignment/hand-in.ts';
+import { answersOf, helpOf, runStatusOf } from '#course/assignment/run-work.ts';
+import type { LabEvent } from '#course/exercise/credit.ts';
+import type { Exercise } from '#course/exercise/exercise.ts';
+import { readProgress, type StepOrder } from '#course/exercise/progress.ts';
+import { type Help, type HelpKind, withHelp } from '#course/progress/help.ts';
+import type { Answer } from '#course/quiz/grade.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import type { ProgressStore } from '../../ui/progress/store.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';

@@ -3,8 +3,8 @@
  * cached, so the scene does not build it again.
  */
 
-import type { Task } from '../../../course/base/task.ts';
-import { ScriptError } from '../../../course/script/script.ts';
+import type { Task } from '#course/base/task.ts';
+import { ScriptError } from '#course/script/script.ts';
 import { messageOf } from '../../workbench/scene/notice.ts';
 
 export const SETUP_SECONDS_MAX = 60;

@@ -4,7 +4,7 @@
  */
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { readStandaloneExercise } from '../../../course/make-exercise/standalone-exercise.ts';
+import { readStandaloneExercise } from '#course/make-exercise/standalone-exercise.ts';
 import { exerciseProblemText } from '../shared-exercise/link-and-messages.ts';
 import { PlayedFile } from '../shared-exercise/PlayedFile.tsx';
 import type { ExercisePageContext } from '../shared-exercise/page-context.ts';

@@ -1,12 +1,12 @@
 /** Runs one task of a saved assignment, and saves the work under the assignment's keys. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { type AssignedTask, assignedRevision } from '../../../course/assignment/assignment.ts';
-import { savedAssignment, workKey } from '../../../course/assignment/saved.ts';
-import { parseCase } from '../../../course/drill/case-number.ts';
-import type { TicketEntry } from '../../../course/drill/tickets.ts';
-import { pickRevision } from '../../../course/exercise/revision.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { type AssignedTask, assignedRevision } from '#course/assignment/assignment.ts';
+import { savedAssignment, workKey } from '#course/assignment/saved.ts';
+import { parseCase } from '#course/drill/case-number.ts';
+import type { TicketEntry } from '#course/drill/tickets.ts';
+import { pickRevision } from '#course/exercise/revision.ts';
+import type { Lang } from '#i18n/language.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';

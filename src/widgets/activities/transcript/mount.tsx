@@ -1,8 +1,8 @@
 /** Mounts the workbench that runs a lesson's terminal transcripts. Loaded when the first Run button is pressed. */
 
 import { render } from 'preact';
-import type { Transcript } from '../../../course/run/transcript.ts';
-import { toLang } from '../../../i18n/language.ts';
+import type { Transcript } from '#course/run/transcript.ts';
+import { toLang } from '#i18n/language.ts';
 import { showTab } from '../../workbench/browser.ts';
 import { focusTerminal, openDock } from '../../workbench/dock.ts';
 import type { WorkbenchView } from '../../workbench/props.ts';

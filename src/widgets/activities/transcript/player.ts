@@ -3,9 +3,9 @@
  * to the state before that step.
  */
 import { signal } from '@preact/signals';
-import type { Transcript } from '../../../course/run/transcript.ts';
-import { isSameStart } from '../../../course/start/start.ts';
-import type { Input } from '../../../simulator/kernel/types.ts';
+import type { Transcript } from '#course/run/transcript.ts';
+import { isSameStart } from '#course/start/start.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import type { TerminalController } from '../../workbench/terminal/terminal-controller.ts';
 

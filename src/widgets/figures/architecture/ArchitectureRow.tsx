@@ -1,5 +1,5 @@
 /** One architecture during the failure of PMX1: its servers and customers, its downtime and its lost orders. */
-import { REPLICATION_MINUTES } from '../../../course/models/architecture/mean-times.ts';
+import { REPLICATION_MINUTES } from '#course/models/architecture/mean-times.ts';
 import {
   between,
   Customers,

@@ -1,5 +1,5 @@
 /** One architecture by itself, before and after PMX1 fails, with the downtime to plan for. */
-import { PLANNED_FAILOVER_MINUTES } from '../../../course/models/cluster/failover-seconds.ts';
+import { PLANNED_FAILOVER_MINUTES } from '#course/models/cluster/failover-seconds.ts';
 import { durationText, type Figure, type Frame, type FrameInput, momentAt } from '../authoring.ts';
 import { ArchitectureRow, ColumnHeadings, REOPENING } from './ArchitectureRow.tsx';
 import { heightOf, rowOf } from './comparison.tsx';

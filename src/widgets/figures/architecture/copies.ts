@@ -1,7 +1,7 @@
 /** Which nodes hold an order, according to the models of replication and of Ceph. */
-import { type CephPart, cephAfter } from '../../../course/models/architecture/ceph-model.ts';
-import { REPLICATION_MINUTES } from '../../../course/models/architecture/mean-times.ts';
-import { lossAt, replicationRuns } from '../../../course/models/cluster/replication-timeline.ts';
+import { type CephPart, cephAfter } from '#course/models/architecture/ceph-model.ts';
+import { REPLICATION_MINUTES } from '#course/models/architecture/mean-times.ts';
+import { lossAt, replicationRuns } from '#course/models/cluster/replication-timeline.ts';
 
 const JOB = { intervalMin: REPLICATION_MINUTES, writeMbPerS: 1, failedRuns: 0, failingFromS: 0 };
 

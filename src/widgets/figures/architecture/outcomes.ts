@@ -1,7 +1,7 @@
 /** What the failure of PMX1 does to the shop in each architecture. */
-import { hostsOf } from '../../../course/models/architecture/ceph-model.ts';
-import { SERVER } from '../../../course/models/architecture/mean-times.ts';
-import type { Architecture } from '../../../course/three-architectures/architectures.ts';
+import { hostsOf } from '#course/models/architecture/ceph-model.ts';
+import { SERVER } from '#course/models/architecture/mean-times.ts';
+import type { Architecture } from '#course/three-architectures/architectures.ts';
 import { CEPH_LAYOUT, cephWithout, isReplicated } from './copies.ts';
 
 /** When each order arrives and when PMX1 fails, in seconds after a replication run. */

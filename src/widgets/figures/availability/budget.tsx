@@ -1,7 +1,7 @@
 /** The reader lets the shop's server fail. Each outage is paid from the downtime that the classes allow per year. */
 import { RefreshCw, Wrench } from 'lucide-preact';
-import { slideClasses, slideClassOf } from '../../../availability/classes.ts';
-import { unavailabilityFromDowntime } from '../../../availability/downtime.ts';
+import { slideClasses, slideClassOf } from '#availability/classes.ts';
+import { unavailabilityFromDowntime } from '#availability/downtime.ts';
 import {
   type Action,
   At,

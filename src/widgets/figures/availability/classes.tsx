@@ -1,5 +1,5 @@
 /** The talk's availability classes, and the downtime that each allows. */
-import { slideClasses } from '../../../availability/classes.ts';
+import { slideClasses } from '#availability/classes.ts';
 import { sharedTexts } from '../../ui/controls/texts.ts';
 import {
   At,

@@ -1,8 +1,8 @@
 /** The shop's outages on a time line: a single one, which names the two mean times, and those of twelve years. */
-import { downtimeIn } from '../../../availability/downtime.ts';
-import { spellDuration } from '../../../availability/notation/duration.ts';
-import { hoursOf } from '../../../availability/notation/time-unit.ts';
-import { availabilityFromRepair } from '../../../availability/repair.ts';
+import { downtimeIn } from '#availability/downtime.ts';
+import { spellDuration } from '#availability/notation/duration.ts';
+import { hoursOf } from '#availability/notation/time-unit.ts';
+import { availabilityFromRepair } from '#availability/repair.ts';
 import {
   At,
   Customers,

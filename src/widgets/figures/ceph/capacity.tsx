@@ -1,5 +1,5 @@
 /** A dual node above a Ceph cluster. The reader sets the amount of data, and sees how far its copies fill the disks. */
-import { hostsOf, POOL_SIZE } from '../../../course/models/architecture/ceph-model.ts';
+import { hostsOf, POOL_SIZE } from '#course/models/architecture/ceph-model.ts';
 import { CEPH_LAYOUT } from '../architecture/copies.ts';
 import {
   Disk,

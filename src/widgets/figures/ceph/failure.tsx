@@ -1,6 +1,6 @@
 /** Ceph with three nodes. The reader switches off one and then another, and after each a customer orders. */
 import { Power } from 'lucide-preact';
-import { hostsOf, POOL_SIZE } from '../../../course/models/architecture/ceph-model.ts';
+import { hostsOf, POOL_SIZE } from '#course/models/architecture/ceph-model.ts';
 import { CEPH_LAYOUT, type CephCopies, cephWithout } from '../architecture/copies.ts';
 import { COMPACT, RowNode, type Shape, shopOf } from '../architecture/Row.tsx';
 import {

@@ -1,7 +1,7 @@
 /** A dual node above a Ceph cluster. The reader places the same order in both, and then pulls the plug of PMX1. */
 import { ShoppingCart, Unplug } from 'lucide-preact';
-import { hostsOf } from '../../../course/models/architecture/ceph-model.ts';
-import { REPLICATION_MINUTES } from '../../../course/models/architecture/mean-times.ts';
+import { hostsOf } from '#course/models/architecture/ceph-model.ts';
+import { REPLICATION_MINUTES } from '#course/models/architecture/mean-times.ts';
 import { CEPH_LAYOUT, cephWithout, isReplicated } from '../architecture/copies.ts';
 import { DualNodeLinks, type Row, RowNode, restartedShop } from '../architecture/Row.tsx';
 import {

@@ -1,4 +1,4 @@
-import type { Setup } from '../../../course/models/architecture/failure-points.ts';
+import type { Setup } from '#course/models/architecture/failure-points.ts';
 
 /** The finished dual node, as the model of failure points describes it. */
 export const DUAL_NODE: Setup = {

@@ -3,7 +3,7 @@
  * on PMX2 here, because the QDevice breaks a tie in favour of PMX1.
  */
 import { Play, Plug } from 'lucide-preact';
-import { outcomeOf } from '../../../course/models/architecture/failure-points.ts';
+import { outcomeOf } from '#course/models/architecture/failure-points.ts';
 import {
   At,
   between,

@@ -1,6 +1,6 @@
 /** Two stills on one time scale: a failover in which the HA master survives, and one in which it fails. */
-import { BOOT_SECONDS } from '../../../course/models/cluster/failover-seconds.ts';
-import { failoverTimes } from '../../../course/models/cluster/failover-timeline.ts';
+import { BOOT_SECONDS } from '#course/models/cluster/failover-seconds.ts';
+import { failoverTimes } from '#course/models/cluster/failover-timeline.ts';
 import {
   type Figure,
   type Frame,

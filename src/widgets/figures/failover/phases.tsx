@@ -1,6 +1,6 @@
 /** The reader cuts PMX1 off and watches its two countdowns run out. */
 import { Scissors } from 'lucide-preact';
-import { BOOT_SECONDS, PLANNED_FAILOVER_MINUTES } from '../../../course/models/cluster/failover-seconds.ts';
+import { BOOT_SECONDS, PLANNED_FAILOVER_MINUTES } from '#course/models/cluster/failover-seconds.ts';
 import {
   durationText,
   type Figure,

@@ -1,6 +1,6 @@
 /** Where a failover stands at a moment of playback. Names that end in `S` are real seconds, counted from the outage. */
-import { BOOT_SECONDS } from '../../../course/models/cluster/failover-seconds.ts';
-import type { HaTimeouts } from '../../../course/models/cluster/failover-timeline.ts';
+import { BOOT_SECONDS } from '#course/models/cluster/failover-seconds.ts';
+import type { HaTimeouts } from '#course/models/cluster/failover-timeline.ts';
 import {
   eased,
   type FailoverCase,

@@ -1,5 +1,5 @@
 /** One bar for each round that has begun, as long as the round really takes. */
-import { significant } from '../../../availability/notation/format-number.ts';
+import { significant } from '#availability/notation/format-number.ts';
 import {
   At,
   formatNumber,

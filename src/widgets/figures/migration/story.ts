@@ -1,6 +1,6 @@
 /** Turns the pre-copy model's rounds into a script: when each square of memory is sent, arrives and changes again. */
-import { planMigration } from '../../../course/models/cluster/migration-plan.ts';
-import { gibPerSecond, type PreCopySpec } from '../../../course/models/cluster/precopy.ts';
+import { planMigration } from '#course/models/cluster/migration-plan.ts';
+import { gibPerSecond, type PreCopySpec } from '#course/models/cluster/precopy.ts';
 
 export const SQUARES = 36;
 /** The seconds of playback in which a square crosses the cable, and in which a write gets from the shop to its square. */

@@ -1,9 +1,9 @@
 /** A pool with its vdevs and disks. Above it, the shop and its virtual disk show what the pool can still deliver. */
-import { fatalLoss, isVdevLost } from '../../../course/models/expand-pool/failure.ts';
-import { POOL } from '../../../course/models/expand-pool/levels.ts';
-import type { PoolVdev } from '../../../course/models/expand-pool/pool.ts';
-import { type FilledDisk, fillDisks, lostBlocks } from '../../../course/models/pool-setup/blocks.ts';
-import { vdevName } from '../../../simulator/zfs/planner/format.ts';
+import { fatalLoss, isVdevLost } from '#course/models/expand-pool/failure.ts';
+import { POOL } from '#course/models/expand-pool/levels.ts';
+import type { PoolVdev } from '#course/models/expand-pool/pool.ts';
+import { type FilledDisk, fillDisks, lostBlocks } from '#course/models/pool-setup/blocks.ts';
+import { vdevName } from '#simulator/zfs/planner/format.ts';
 import {
   At,
   Badge,

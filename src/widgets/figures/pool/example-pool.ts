@@ -1,13 +1,13 @@
 /** The pool of the running example, in the model of the pool tool. */
-import { applyMove } from '../../../course/models/expand-pool/apply.ts';
-import { createPool } from '../../../course/models/expand-pool/contents.ts';
-import { ASHIFT } from '../../../course/models/expand-pool/levels.ts';
-import { formatMove, type Move } from '../../../course/models/expand-pool/move.ts';
-import type { Pool } from '../../../course/models/expand-pool/pool.ts';
-import type { MoveResult } from '../../../course/models/expand-pool/result.ts';
-import { blockName, dataSectorsOf } from '../../../course/models/pool-setup/blocks.ts';
-import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
-import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
+import { applyMove } from '#course/models/expand-pool/apply.ts';
+import { createPool } from '#course/models/expand-pool/contents.ts';
+import { ASHIFT } from '#course/models/expand-pool/levels.ts';
+import { formatMove, type Move } from '#course/models/expand-pool/move.ts';
+import type { Pool } from '#course/models/expand-pool/pool.ts';
+import type { MoveResult } from '#course/models/expand-pool/result.ts';
+import { blockName, dataSectorsOf } from '#course/models/pool-setup/blocks.ts';
+import type { PlanDisk } from '#simulator/zfs/planner/task.ts';
+import type { Layout } from '#simulator/zfs/vdev/layout.ts';
 
 export const TB = 1e12;
 const USED_BYTES = 1e12;

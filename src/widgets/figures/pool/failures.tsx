@@ -1,6 +1,6 @@
 /** The reader breaks disks: first of one mirror, and then of a pool of two. */
 import { Hammer } from 'lucide-preact';
-import type { Pool } from '../../../course/models/expand-pool/pool.ts';
+import type { Pool } from '#course/models/expand-pool/pool.ts';
 import {
   Block,
   between,

@@ -1,8 +1,8 @@
 /** The fuller a pool is, the smaller are its gaps, until a large write has to be split. */
-import { allocateBlocks } from '../../../course/models/fill-level/metaslab-store.ts';
-import { FillRun } from '../../../course/models/fill-level/workload.ts';
-import { bestFit } from '../../../simulator/zfs/space/metaslab-search.ts';
-import type { Ranges } from '../../../simulator/zfs/space/ranges.ts';
+import { allocateBlocks } from '#course/models/fill-level/metaslab-store.ts';
+import { FillRun } from '#course/models/fill-level/workload.ts';
+import { bestFit } from '#simulator/zfs/space/metaslab-search.ts';
+import type { Ranges } from '#simulator/zfs/space/ranges.ts';
 import {
   Badge,
   type Figure,

@@ -1,9 +1,9 @@
 /** The colleague's single disk: attached to a mirror, forced into the pool alone, or added with a second one. */
 import { Copy, Link, Plus, TriangleAlert } from 'lucide-preact';
-import { formatMove, type Move } from '../../../course/models/expand-pool/move.ts';
-import type { Pool } from '../../../course/models/expand-pool/pool.ts';
-import { blockName, dataSectorsOf } from '../../../course/models/pool-setup/blocks.ts';
-import { vdevBytes } from '../../../simulator/zfs/planner/space.ts';
+import { formatMove, type Move } from '#course/models/expand-pool/move.ts';
+import type { Pool } from '#course/models/expand-pool/pool.ts';
+import { blockName, dataSectorsOf } from '#course/models/pool-setup/blocks.ts';
+import { vdevBytes } from '#simulator/zfs/planner/space.ts';
 import {
   Badge,
   Block,

@@ -1,6 +1,6 @@
 /** Two stills: the same mirror is removed from a pool of mirrors, and from a pool with a RAIDZ. */
-import { LAYOUTS } from '../../../course/models/expand-pool/move.ts';
-import { vdevName } from '../../../simulator/zfs/planner/format.ts';
+import { LAYOUTS } from '#course/models/expand-pool/move.ts';
+import { vdevName } from '#simulator/zfs/planner/format.ts';
 import { Badge, type Figure, type Frame, type FrameInput, momentAt, ToneSign, WIDTHS } from '../authoring.ts';
 import { POOL_HEIGHT, PoolFrames, planPool } from './ExamplePoolDrawing.tsx';
 import { MIRROR, poolOf, TANK, tryMove } from './example-pool.ts';

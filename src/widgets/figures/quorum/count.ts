@@ -1,5 +1,5 @@
 /** Counts the votes in a figure's cluster with the simulator's quorum rules. The shop's node, PMX1, has the ID 1. */
-import { type SteadyState, steadyState } from '../../../simulator/quorum/steady-state.ts';
+import { type SteadyState, steadyState } from '#simulator/quorum/steady-state.ts';
 
 export interface Situation {
   /** The votes of the nodes with the IDs 1, 2, … */

@@ -1,6 +1,6 @@
 /** The shop above a mirror of two disks, with a RAID controller or ZFS between them. A price travels up the cables. */
 import type { ComponentChildren } from 'preact';
-import { bitOf } from '../../../course/models/storage/block-checksum.ts';
+import { bitOf } from '#course/models/storage/block-checksum.ts';
 import {
   At,
   along,

@@ -1,6 +1,6 @@
 /** ZFS notices a flipped bit by the block's checksum, and repairs it from the other disk. */
-import { blockChecksum, shortChecksum } from '../../../course/models/storage/block-checksum.ts';
-import { verifiedRead } from '../../../course/models/storage/self-healing.ts';
+import { blockChecksum, shortChecksum } from '#course/models/storage/block-checksum.ts';
+import { verifiedRead } from '#course/models/storage/self-healing.ts';
 import {
   type Figure,
   type Frame,

@@ -1,5 +1,5 @@
 /** The block of the RAID and checksum figures: one byte that holds the price of an item. */
-import { bitOf, flipBit } from '../../../course/models/storage/block-checksum.ts';
+import { bitOf, flipBit } from '#course/models/storage/block-checksum.ts';
 import type { Lang, Moment } from '../authoring.ts';
 import { mirrorTexts } from './texts.ts';
 

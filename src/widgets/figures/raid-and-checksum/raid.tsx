@@ -1,6 +1,6 @@
 /** RAID-1 corrects an error that a disk reports, and passes on a flipped bit. */
 import { Scale } from 'lucide-preact';
-import { verifiedRead } from '../../../course/models/storage/self-healing.ts';
+import { verifiedRead } from '#course/models/storage/self-healing.ts';
 import {
   type Figure,
   type Frame,

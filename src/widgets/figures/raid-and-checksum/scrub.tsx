@@ -1,7 +1,7 @@
 /** Damage in a block that nobody reads stays hidden until a scrub checks every copy, or until the good copy fails. */
 import { SearchCheck } from 'lucide-preact';
-import { flipBit } from '../../../course/models/storage/block-checksum.ts';
-import { verifiedRead } from '../../../course/models/storage/self-healing.ts';
+import { flipBit } from '#course/models/storage/block-checksum.ts';
+import { verifiedRead } from '#course/models/storage/self-healing.ts';
 import {
   Badge,
   Block,

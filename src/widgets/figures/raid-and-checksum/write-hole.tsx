@@ -1,6 +1,6 @@
 /** One stripe of a RAID-5, drawn as a sum. A power cut between its two writes leaves a parity that no longer matches. */
 import { ZapOff } from 'lucide-preact';
-import { rebuildBlock, withParity } from '../../../course/models/storage/interrupted-write.ts';
+import { rebuildBlock, withParity } from '#course/models/storage/interrupted-write.ts';
 import {
   Badge,
   Block,

@@ -1,5 +1,5 @@
 /** The time line below the servers: each order as a tick, the runs, and the stretch that the replica lacks. */
-import type { Run } from '../../../course/models/cluster/replication-timeline.ts';
+import type { Run } from '#course/models/cluster/replication-timeline.ts';
 import {
   At,
   eased,

@@ -1,10 +1,5 @@
 /** The shop's orders and its replication job, as the replication model runs it. Times are seconds after 08:00. */
-import {
-  type Loss,
-  lossAt,
-  type Run,
-  replicationRuns,
-} from '../../../course/models/cluster/replication-timeline.ts';
+import { type Loss, lossAt, type Run, replicationRuns } from '#course/models/cluster/replication-timeline.ts';
 import { clockText } from '../authoring.ts';
 
 export const MINUTE_S = 60;

@@ -7,13 +7,8 @@ import {
   type PartId,
   partOf,
   partsIn,
-} from '../../../course/models/shop-game/game.ts';
-import {
-  isOpenTwice,
-  openNodeOf,
-  otherNode,
-  type Snapshot,
-} from '../../../course/models/shop-game/rounds.ts';
+} from '#course/models/shop-game/game.ts';
+import { isOpenTwice, openNodeOf, otherNode, type Snapshot } from '#course/models/shop-game/rounds.ts';
 import {
   along,
   Badge,

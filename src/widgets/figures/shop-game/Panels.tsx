@@ -1,13 +1,7 @@
 /** What stands around the game's picture: the challenge, the switches and the counters. */
 import { ChevronDown } from 'lucide-preact';
 import { useState } from 'preact/hooks';
-import {
-  CHALLENGES,
-  type Game,
-  NEW_GAME,
-  SAFEGUARDS,
-  withSafeguard,
-} from '../../../course/models/shop-game/game.ts';
+import { CHALLENGES, type Game, NEW_GAME, SAFEGUARDS, withSafeguard } from '#course/models/shop-game/game.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';

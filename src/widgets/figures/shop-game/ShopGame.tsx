@@ -1,7 +1,7 @@
 /** The game "Try to close the shop". The reader breaks parts and switches safeguards, and the simulator answers. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { type Game, MOVES_MAX, NEW_GAME, partsIn } from '../../../course/models/shop-game/game.ts';
-import { REASONS, ROUND_S, type Round } from '../../../course/models/shop-game/rounds.ts';
+import { type Game, MOVES_MAX, NEW_GAME, partsIn } from '#course/models/shop-game/game.ts';
+import { REASONS, ROUND_S, type Round } from '#course/models/shop-game/rounds.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { writeAnchor } from '../../ui/frame/address.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';

@@ -7,7 +7,7 @@ import {
   type PartId,
   partOf,
   partsIn,
-} from '../../../course/models/shop-game/game.ts';
+} from '#course/models/shop-game/game.ts';
 import {
   CUSTOMER_S,
   isOpenTwice,
@@ -16,7 +16,7 @@ import {
   ROUND_S,
   type Round,
   type Snapshot,
-} from '../../../course/models/shop-game/rounds.ts';
+} from '#course/models/shop-game/rounds.ts';
 import { durationText, type Frame, type Handle, type Lang, type Layout, linear } from '../authoring.ts';
 import { GameDrawing } from './GameDrawing.tsx';
 import { handlePlaceOf } from './layout.ts';

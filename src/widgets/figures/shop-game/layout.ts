@@ -1,5 +1,5 @@
 /** Where the game's parts and their handles stand, in the units of a wide or a narrow picture. */
-import { type NodeName, type Part, type PartId, partOf } from '../../../course/models/shop-game/game.ts';
+import { type NodeName, type Part, type PartId, partOf } from '#course/models/shop-game/game.ts';
 import { type Box, type Handle, type Layout, type Point, type Route, WIDTHS } from '../authoring.ts';
 
 const SERVER = {

@@ -7,7 +7,7 @@ import {
   NEW_GAME,
   partsIn,
   SAFEGUARDS,
-} from '../../../course/models/shop-game/game.ts';
+} from '#course/models/shop-game/game.ts';
 import type { SettingsCodec } from '../../ui/frame/useLinkedSettings.ts';
 
 export const GAME_ANCHOR = 'figure-dual-node-finished';

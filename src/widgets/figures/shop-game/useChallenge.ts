@@ -1,7 +1,7 @@
 /** Chooses which challenge the game "Try to close the shop", about breaking a cluster, shows, and saves solved ones. */
 import { useEffect, useState } from 'preact/hooks';
-import { CHALLENGES, type Challenge } from '../../../course/models/shop-game/game.ts';
-import { readEntry } from '../../../course/progress/saved-progress.ts';
+import { CHALLENGES, type Challenge } from '#course/models/shop-game/game.ts';
+import { readEntry } from '#course/progress/saved-progress.ts';
 import { progressStore } from '../../ui/progress/store.ts';
 import { useProgress } from '../../ui/progress/useProgress.ts';
 

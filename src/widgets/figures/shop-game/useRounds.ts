@@ -1,7 +1,7 @@
 /** Has the worker play the game. The simulator loads with the first move or switch, and never before. */
 import { useEffect, useState } from 'preact/hooks';
-import { type Game, NEW_GAME } from '../../../course/models/shop-game/game.ts';
-import type { Round } from '../../../course/models/shop-game/rounds.ts';
+import { type Game, NEW_GAME } from '#course/models/shop-game/game.ts';
+import type { Round } from '#course/models/shop-game/rounds.ts';
 import { useJob } from '../../ui/job/useJob.ts';
 
 export interface PlayedGame {

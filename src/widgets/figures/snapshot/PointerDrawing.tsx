@@ -1,5 +1,5 @@
 /** The shop, the list of its disk's blocks, the pool, and a snapshot's list below it. Arrows lead from the lists to blocks. */
-import { spaceOf } from '../../../course/models/storage/shared-blocks.ts';
+import { spaceOf } from '#course/models/storage/shared-blocks.ts';
 import {
   Block,
   type BlockState,

@@ -1,6 +1,6 @@
 /** The shop's disk on two nodes. The first transfer carries all of it, and each later one only what has changed. */
 import { Hourglass, Send } from 'lucide-preact';
-import { separators } from '../../../i18n/language.ts';
+import { separators } from '#i18n/language.ts';
 import {
   between,
   coordinates,

@@ -4,7 +4,7 @@ import {
   type BlockAction,
   type BlockPool,
   NEW_POOL,
-} from '../../../course/models/storage/shared-blocks.ts';
+} from '#course/models/storage/shared-blocks.ts';
 import { eased, type Moment, timeOf } from '../authoring.ts';
 
 export const ENTRIES = ['prices', 'orders', 'invoices'] as const;

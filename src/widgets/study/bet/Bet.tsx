@@ -2,11 +2,11 @@
  * Asks the learner to bet on the downtime and data loss after a power cut. The bet is saved in the saved progress, so
  * that later simulations can show it too. A learner who measured both in "Build a cluster" sees those figures instead.
  */
-import { readEntry } from '../../../course/progress/saved-progress.ts';
-import type { Measurement } from '../../../course/progress/sections.ts';
-import { type Architecture, architectures } from '../../../course/three-architectures/architectures.ts';
-import { spanText } from '../../../i18n/duration.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { readEntry } from '#course/progress/saved-progress.ts';
+import type { Measurement } from '#course/progress/sections.ts';
+import { type Architecture, architectures } from '#course/three-architectures/architectures.ts';
+import { spanText } from '#i18n/duration.ts';
+import type { Lang } from '#i18n/language.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { WidgetFrame } from '../../ui/frame/WidgetFrame.tsx';

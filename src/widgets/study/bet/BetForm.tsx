@@ -1,6 +1,6 @@
 /** The form for the learner's bet: a guess of each architecture's downtime and data loss after a power cut. */
 
-import type { Architecture } from '../../../course/three-architectures/architectures.ts';
+import type { Architecture } from '#course/three-architectures/architectures.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { ArchitecturePicture } from '../../ui/drawings/ArchitecturePicture.tsx';
 import { useLang } from '../../ui/frame/lang.ts';

@@ -3,9 +3,9 @@
  * suggests an answer.
  */
 
-import { accepted, type Checked, type Issue } from '../../../availability/issue.ts';
-import { formatDuration, formatHours, readDuration } from '../../../availability/notation/duration.ts';
-import type { Duration } from '../../../availability/notation/time-unit.ts';
+import { accepted, type Checked, type Issue } from '#availability/issue.ts';
+import { formatDuration, formatHours, readDuration } from '#availability/notation/duration.ts';
+import type { Duration } from '#availability/notation/time-unit.ts';
 import { fieldNote } from '../../ui/controls/reading-note.ts';
 import { TextField } from '../../ui/controls/TextField.tsx';
 import { useDraft } from '../../ui/controls/useDraft.ts';

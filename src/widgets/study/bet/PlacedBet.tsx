@@ -2,11 +2,11 @@
  * Shows the learner's bet, a guess of the downtime and data loss after a power cut, as a table. If `answers` is
  * given, the simulator's results appear beside it.
  */
-import { formatDuration } from '../../../availability/notation/duration.ts';
-import { type Duration, hoursOf } from '../../../availability/notation/time-unit.ts';
-import { type Architecture, architectures } from '../../../course/three-architectures/architectures.ts';
-import { spanText } from '../../../i18n/duration.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { formatDuration } from '#availability/notation/duration.ts';
+import { type Duration, hoursOf } from '#availability/notation/time-unit.ts';
+import { type Architecture, architectures } from '#course/three-architectures/architectures.ts';
+import { spanText } from '#i18n/duration.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { Table } from '../../ui/readouts/Table.tsx';

@@ -1,5 +1,5 @@
 /** Provides the options A to D for the talk's bet, in which the audience guesses a VM's downtime after a power cut. */
-import type { Lang } from '../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { betTexts } from './texts.ts';
 
 const RANGES = [

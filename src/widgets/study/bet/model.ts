@@ -3,10 +3,10 @@
  * all three architectures (single node, dual node and Ceph).
  */
 
-import type { Range } from '../../../availability/issue.ts';
-import { readDuration } from '../../../availability/notation/duration.ts';
-import type { Duration } from '../../../availability/notation/time-unit.ts';
-import { type Architecture, architectures } from '../../../course/three-architectures/architectures.ts';
+import type { Range } from '#availability/issue.ts';
+import { readDuration } from '#availability/notation/duration.ts';
+import type { Duration } from '#availability/notation/time-unit.ts';
+import { type Architecture, architectures } from '#course/three-architectures/architectures.ts';
 
 export const guessKinds = ['downtime', 'lostData'] as const;
 export type GuessKind = (typeof guessKinds)[number];

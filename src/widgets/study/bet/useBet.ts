@@ -3,7 +3,7 @@
  * renders an empty form; the browser then loads the saved bet.
  */
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { Architecture } from '../../../course/three-architectures/architectures.ts';
+import type { Architecture } from '#course/three-architectures/architectures.ts';
 import { useConfirm } from '../../ui/controls/useConfirm.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { architecturesOf, type Bet, type BetDraft, completeBet, emptyBetDraft } from './model.ts';

@@ -1,7 +1,7 @@
 /** One flash card on a question screen. Its button turns it, and four buttons then rate how well it was known. */
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { GRADES, type Grade } from '../../../course/cards/schedule.ts';
+import { GRADES, type Grade } from '#course/cards/schedule.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
@@ -9,7 +9,7 @@ import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import './cards.css';
 import de from '#content/i18n/cards.de.json' with { type: 'json' };
 import en from '#content/i18n/cards.en.json' with { type: 'json' };
-import { textsFor } from '../../../i18n/texts.ts';
+import { textsFor } from '#i18n/texts.ts';
 import type { CardFace } from './faces.ts';
 
 interface Props {

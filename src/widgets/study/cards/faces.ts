@@ -1,5 +1,5 @@
 /** Downloads the contents of the flash cards. */
-import type { Lang } from '../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { loadFile } from '../quiz/load-bank.ts';
 
 /** A card in the page's language. For commands and key figures, `term` is the front and `meaning` the back. */

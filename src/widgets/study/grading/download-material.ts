@@ -1,12 +1,12 @@
 /** Downloads the exercises and questions that an assignment names. */
-import type { Assignment } from '../../../course/assignment/assignment.ts';
-import { collectMaterial } from '../../../course/assignment/grade/collect.ts';
-import type { GradingMaterial, PaperLab } from '../../../course/assignment/grade/material.ts';
-import type { TicketEntry } from '../../../course/drill/tickets.ts';
-import { pickRevision } from '../../../course/exercise/revision.ts';
-import { moduleOfKey } from '../../../course/quiz/key.ts';
-import type { Questions } from '../../../course/quiz/round.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import type { Assignment } from '#course/assignment/assignment.ts';
+import { collectMaterial } from '#course/assignment/grade/collect.ts';
+import type { GradingMaterial, PaperLab } from '#course/assignment/grade/material.ts';
+import type { TicketEntry } from '#course/drill/tickets.ts';
+import { pickRevision } from '#course/exercise/revision.ts';
+import { moduleOfKey } from '#course/quiz/key.ts';
+import type { Questions } from '#course/quiz/round.ts';
+import type { Lang } from '#i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { checkSentences } from '../../ui/text/check-sentences.ts';
 import { loadExerciseModule } from '../../workbench/exercises.ts';

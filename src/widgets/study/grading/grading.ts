@@ -1,12 +1,12 @@
 /** Loads the exercises and questions that the worker's `grade` job needs. Runs on the main thread. */
-import type { Assignment } from '../../../course/assignment/assignment.ts';
-import type { GradingMaterial } from '../../../course/assignment/grade/material.ts';
-import type { TicketEntry } from '../../../course/drill/tickets.ts';
-import type { Start } from '../../../course/start/start.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import type { Assignment } from '#course/assignment/assignment.ts';
+import type { GradingMaterial } from '#course/assignment/grade/material.ts';
+import type { TicketEntry } from '#course/drill/tickets.ts';
+import type { Start } from '#course/start/start.ts';
+import type { Lang } from '#i18n/language.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 
-export type { GradePart, GradeRequest, GradingMaterial } from '../../../course/assignment/grade/material.ts';
+export type { GradePart, GradeRequest, GradingMaterial } from '#course/assignment/grade/material.ts';
 
 /**
  * Downloads an assignment's grading material. Rejects if questions cannot be downloaded; the next call tries again.

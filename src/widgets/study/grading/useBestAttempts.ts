@@ -1,10 +1,10 @@
 /** Keeps the best of the attempts that a merge has left side by side, now that their tasks are at hand to grade them. */
 import { useEffect, useState } from 'preact/hooks';
-import type { AssignedTask } from '../../../course/assignment/assignment.ts';
-import { gradeAttempts } from '../../../course/assignment/grade-attempts.ts';
-import type { TicketEntry } from '../../../course/drill/tickets.ts';
-import { contestsIn } from '../../../course/progress/attempts.ts';
-import { withBestAttempts } from '../../../course/progress/import.ts';
+import type { AssignedTask } from '#course/assignment/assignment.ts';
+import { gradeAttempts } from '#course/assignment/grade-attempts.ts';
+import type { TicketEntry } from '#course/drill/tickets.ts';
+import { contestsIn } from '#course/progress/attempts.ts';
+import { withBestAttempts } from '#course/progress/import.ts';
 import { progressStore } from '../../ui/progress/store.ts';
 import { useGrader } from './useGrader.ts';
 

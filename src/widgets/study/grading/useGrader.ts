@@ -1,7 +1,7 @@
 /** Gives a component the trainer's grader as a function, which runs in the worker. A call ends the one before it. */
 import { useEffect, useRef } from 'preact/hooks';
-import type { Grader } from '../../../course/assignment/grade-attempts.ts';
-import type { TicketEntry } from '../../../course/drill/tickets.ts';
+import type { Grader } from '#course/assignment/grade-attempts.ts';
+import type { TicketEntry } from '#course/drill/tickets.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { useJob } from '../../ui/job/useJob.ts';
 import { type GradePart, type GradeRequest, loadMaterial } from './grading.ts';

@@ -1,6 +1,6 @@
 /** Status, progress and buttons of one language's offline copy. */
 import { useId } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import './offline.css';

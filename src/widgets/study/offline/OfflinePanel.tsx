@@ -2,7 +2,7 @@
 
 import { CircleCheck, CloudDownload, RefreshCw } from 'lucide-preact';
 import { useEffect, useState } from 'preact/hooks';
-import { LANGUAGES, type Lang } from '../../../i18n/language.ts';
+import { LANGUAGES, type Lang } from '#i18n/language.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { CopyControls } from './CopyControls.tsx';

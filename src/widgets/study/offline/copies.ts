@@ -2,7 +2,7 @@
  * Stores offline copies of the site in the Cache API, with one cache per language and version. Both the pages and the
  * service worker use this class.
  */
-import { LANGUAGES, type Lang } from '../../../i18n/language.ts';
+import { LANGUAGES, type Lang } from '#i18n/language.ts';
 import { CATALOG_PATH, type Catalog, type Offer, unpack } from './pack.ts';
 
 /**

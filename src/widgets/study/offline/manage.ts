@@ -1,6 +1,6 @@
 /** Saves, updates and removes the site's offline copies. This code runs in the page, not in the service worker. */
 
-import type { Lang } from '../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { requestPersistence } from '../../ui/browser/persist.ts';
 import { OfflineCopies, outdatedLanguages, type Versions } from './copies.ts';
 import type { Catalog } from './pack.ts';

@@ -2,7 +2,7 @@
  * An offline pack holds all files of one language in one download. It is a gzip stream of a JSON header, a newline and
  * the pieces that the files are made of. Pages share most of their markup, and each piece is stored once.
  */
-import type { Lang } from '../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 
 /**
  * The path of the catalogue of packs. Older offline copies read it to find their update, so its URL and fields must

@@ -1,7 +1,7 @@
 import de from '#content/i18n/offline.de.json' with { type: 'json' };
 import en from '#content/i18n/offline.en.json' with { type: 'json' };
-import type { Lang } from '../../../i18n/language.ts';
-import { textsFor } from '../../../i18n/texts.ts';
+import type { Lang } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 
 export const offlineTexts = (lang: Lang) => textsFor(lang, { de, en });
 

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { outdatedLanguages, type Versions } from './copies.ts';
 import { languagesToLoad, removeCopy, saveCopy, siteCopies } from './manage.ts';
 import type { Catalog } from './pack.ts';

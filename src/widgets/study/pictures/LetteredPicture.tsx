@@ -1,8 +1,8 @@
 /** Renders a picture question for a slide, with letters in place of tap targets, so that an audience can answer it. */
 import { Check } from 'lucide-preact';
 import type { ComponentChildren, JSX } from 'preact';
-import type { PictureQuestion } from '../../../course/quiz/local-question.ts';
-import { NONE } from '../../../course/quiz/pictures/family.ts';
+import type { PictureQuestion } from '#course/quiz/local-question.ts';
+import { NONE } from '#course/quiz/pictures/family.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { LetteredAnswers, optionLetter } from './LetteredAnswers.tsx';

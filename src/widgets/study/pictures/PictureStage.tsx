@@ -1,8 +1,8 @@
 /** Renders a quiz question's SVG with its tap targets, and plays its animation (the "event") once it is answered. */
 import type { ComponentChildren, JSX, RefObject } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { PictureQuestion } from '../../../course/quiz/local-question.ts';
-import type { Target } from '../../../course/quiz/pictures/family.ts';
+import type { PictureQuestion } from '#course/quiz/local-question.ts';
+import type { Target } from '#course/quiz/pictures/family.ts';
 import type { Box } from '../../ui/drawings/cast/geometry.ts';
 import { Picture } from '../../ui/drawings/cast/Picture.tsx';
 import { useLang } from '../../ui/frame/lang.ts';

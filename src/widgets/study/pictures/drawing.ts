@@ -1,7 +1,7 @@
 /** Defines the interface of a picture question's SVG: a function of its parameters (`facts`) and the animation time. */
 import type { ComponentChildren } from 'preact';
-import type { Family } from '../../../course/quiz/pictures/family.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import type { Family } from '#course/quiz/pictures/family.ts';
+import type { Lang } from '#i18n/language.ts';
 import type { Box } from '../../ui/drawings/cast/geometry.ts';
 import { WIDTHS } from '../../ui/live-figure/figure.ts';
 

@@ -1,5 +1,5 @@
 /** Lazily loads and caches the generator and SVG drawing for one type (family) of picture question. */
-import type { FamilyId } from '../../../course/quiz/pictures/family.ts';
+import type { FamilyId } from '#course/quiz/pictures/family.ts';
 import type { FamilyDrawing } from './drawing.ts';
 
 const IMPORTS = import.meta.glob<FamilyDrawing>('./drawings/*.tsx', { import: 'default' });

@@ -1,8 +1,8 @@
 /** The placement test: its start, the questions without feedback, and the result. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { type PlacementModule, questionCount } from '../../../course/advice/placement.ts';
-import { lessonsIn } from '../../../course/progress/learning-path.ts';
-import { nextStep } from '../../../course/progress/next-step.ts';
+import { type PlacementModule, questionCount } from '#course/advice/placement.ts';
+import { lessonsIn } from '#course/progress/learning-path.ts';
+import { nextStep } from '#course/progress/next-step.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useLang } from '../../ui/frame/lang.ts';

@@ -1,7 +1,7 @@
 /** One question of the placement test. The learner answers it or chooses "I don't know", and gets no feedback. */
 import { useState } from 'preact/hooks';
-import { DONT_KNOW } from '../../../course/advice/placement.ts';
-import { type Answer, grade } from '../../../course/quiz/grade.ts';
+import { DONT_KNOW } from '#course/advice/placement.ts';
+import { type Answer, grade } from '#course/quiz/grade.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useLang } from '../../ui/frame/lang.ts';

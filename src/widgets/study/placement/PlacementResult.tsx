@@ -1,12 +1,12 @@
 /** The result of the placement test: the weakest lesson, those to skip in each part, and the answers. */
 import { BookOpen, SkipForward } from 'lucide-preact';
 import type { ComponentChildren, JSX } from 'preact';
-import { isGuessed, placementScore } from '../../../course/advice/placement.ts';
-import { lessonsIn } from '../../../course/progress/learning-path.ts';
-import type { PlacementResult as Result } from '../../../course/progress/sections.ts';
-import { idOfKey } from '../../../course/quiz/key.ts';
-import { parseRound } from '../../../course/quiz/saved-round.ts';
-import { weakestTopic } from '../../../course/quiz/weakest-topic.ts';
+import { isGuessed, placementScore } from '#course/advice/placement.ts';
+import { lessonsIn } from '#course/progress/learning-path.ts';
+import type { PlacementResult as Result } from '#course/progress/sections.ts';
+import { idOfKey } from '#course/quiz/key.ts';
+import { parseRound } from '#course/quiz/saved-round.ts';
+import { weakestTopic } from '#course/quiz/weakest-topic.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { NextStepButton } from '../progress/NextStepButton.tsx';

@@ -6,13 +6,13 @@ import {
   PLACEMENT_QUIZ,
   type PlacementModule,
   withPlacementAnswer,
-} from '../../../course/advice/placement.ts';
-import { readEntry, withEntry } from '../../../course/progress/saved-progress.ts';
-import type { Answer } from '../../../course/quiz/grade.ts';
-import { moduleOfKey } from '../../../course/quiz/key.ts';
-import { byKey } from '../../../course/quiz/local-bank.ts';
-import { currentQuestionId, type Questions, startRound } from '../../../course/quiz/round.ts';
-import { parseRound, toSavedRound } from '../../../course/quiz/saved-round.ts';
+} from '#course/advice/placement.ts';
+import { readEntry, withEntry } from '#course/progress/saved-progress.ts';
+import type { Answer } from '#course/quiz/grade.ts';
+import { moduleOfKey } from '#course/quiz/key.ts';
+import { byKey } from '#course/quiz/local-bank.ts';
+import { currentQuestionId, type Questions, startRound } from '#course/quiz/round.ts';
+import { parseRound, toSavedRound } from '#course/quiz/saved-round.ts';
 import { useConfirm } from '../../ui/controls/useConfirm.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { progressStore } from '../../ui/progress/store.ts';

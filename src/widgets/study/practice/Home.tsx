@@ -1,11 +1,11 @@
 /** Renders the top of the practice page: a picture, the button that starts a round, and a summary of that round. */
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { lessonsOf } from '../../../course/practice/candidates.ts';
-import type { Plan } from '../../../course/practice/plan.ts';
-import { type PracticeRound, progressOf } from '../../../course/practice/practice-round.ts';
-import { hasPractisedToday } from '../../../course/practice/today.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { lessonsOf } from '#course/practice/candidates.ts';
+import type { Plan } from '#course/practice/plan.ts';
+import { type PracticeRound, progressOf } from '#course/practice/practice-round.ts';
+import { hasPractisedToday } from '#course/practice/today.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Cable } from '../../ui/drawings/cast/Cable.tsx';
 import { Label } from '../../ui/drawings/cast/Label.tsx';

@@ -1,12 +1,12 @@
 /** Renders the practice page, and switches between its home screen, a round of questions, the result and the puzzle. */
 import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Block } from '../../../course/exam/blueprint.ts';
-import type { Catalog } from '../../../course/practice/catalog.ts';
-import { type Plan, planRound } from '../../../course/practice/plan.ts';
-import { isFinished, openRound, readRound, withRound } from '../../../course/practice/practice-round.ts';
-import { puzzleOf } from '../../../course/practice/puzzle.ts';
-import type { SavedProgress } from '../../../course/progress/saved-progress.ts';
+import type { Block } from '#course/exam/blueprint.ts';
+import type { Catalog } from '#course/practice/catalog.ts';
+import { type Plan, planRound } from '#course/practice/plan.ts';
+import { isFinished, openRound, readRound, withRound } from '#course/practice/practice-round.ts';
+import { puzzleOf } from '#course/practice/puzzle.ts';
+import type { SavedProgress } from '#course/progress/saved-progress.ts';
 import { useConfirm } from '../../ui/controls/useConfirm.tsx';
 import { onAddressChange } from '../../ui/frame/address.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';

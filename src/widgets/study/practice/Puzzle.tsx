@@ -1,12 +1,12 @@
 /** Renders the daily puzzle, one shareable picture question: its teaser box, and the screen on which it is answered. */
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { readRound } from '../../../course/practice/practice-round.ts';
-import { puzzleOf, puzzleState, withPuzzleResult } from '../../../course/practice/puzzle.ts';
-import { hasPractisedToday } from '../../../course/practice/today.ts';
-import { readSection, type SavedProgress } from '../../../course/progress/saved-progress.ts';
-import { type Answer, isRightAnswer } from '../../../course/quiz/grade.ts';
-import type { PictureEntry } from '../../../course/quiz/pictures/entry.ts';
+import { readRound } from '#course/practice/practice-round.ts';
+import { puzzleOf, puzzleState, withPuzzleResult } from '#course/practice/puzzle.ts';
+import { hasPractisedToday } from '#course/practice/today.ts';
+import { readSection, type SavedProgress } from '#course/progress/saved-progress.ts';
+import { type Answer, isRightAnswer } from '#course/quiz/grade.ts';
+import type { PictureEntry } from '#course/quiz/pictures/entry.ts';
 import { Button, LinkButton } from '../../ui/controls/Button.tsx';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
 import { frameTexts } from '../../ui/frame/frame-texts.ts';

@@ -1,9 +1,9 @@
 /** Renders the learner's exam readiness as one bar for each block (topic area) of the exam. */
 import { Star } from 'lucide-preact';
 import type { JSX } from 'preact';
-import { BLOCKS, type Block, isInBlock, SHORT_COURSE_PERCENT } from '../../../course/exam/blueprint.ts';
-import type { PracticeRound } from '../../../course/practice/practice-round.ts';
-import { RATINGS, readinessOf } from '../../../course/practice/readiness.ts';
+import { BLOCKS, type Block, isInBlock, SHORT_COURSE_PERCENT } from '#course/exam/blueprint.ts';
+import type { PracticeRound } from '#course/practice/practice-round.ts';
+import { RATINGS, readinessOf } from '#course/practice/readiness.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { useProgress } from '../../ui/progress/useProgress.ts';
 import { practiceTexts } from './texts.ts';

@@ -1,10 +1,10 @@
 /** Renders the result of a practice round: the score, the weakest topic, the change in exam readiness and a next step. */
 import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Catalog } from '../../../course/practice/catalog.ts';
-import type { PracticeRound } from '../../../course/practice/practice-round.ts';
-import { idOfKey } from '../../../course/quiz/key.ts';
-import { weakestTopic } from '../../../course/quiz/weakest-topic.ts';
+import type { Catalog } from '#course/practice/catalog.ts';
+import type { PracticeRound } from '#course/practice/practice-round.ts';
+import { idOfKey } from '#course/quiz/key.ts';
+import { weakestTopic } from '#course/quiz/weakest-topic.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { NextStepButton } from '../progress/NextStepButton.tsx';

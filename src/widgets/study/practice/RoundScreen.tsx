@@ -1,10 +1,10 @@
 /** Renders the current question or flash card of a practice round, and saves the learner's answer. */
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { type PracticeRound, progressOf } from '../../../course/practice/practice-round.ts';
-import { withNextItem, withoutItem, withPracticeAnswer, withRating } from '../../../course/practice/steps.ts';
-import { matchesQuestionType } from '../../../course/quiz/grade.ts';
-import { currentQuestionId } from '../../../course/quiz/round.ts';
+import { type PracticeRound, progressOf } from '#course/practice/practice-round.ts';
+import { withNextItem, withoutItem, withPracticeAnswer, withRating } from '#course/practice/steps.ts';
+import { matchesQuestionType } from '#course/quiz/grade.ts';
+import { currentQuestionId } from '#course/quiz/round.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { progressStore } from '../../ui/progress/store.ts';

@@ -1,5 +1,5 @@
 /** Reads and writes the practice page's view in the URL: `start:1` or `puzzle:<key>`. An invalid value is `damaged`. */
-import { familyOfKey } from '../../../course/quiz/pictures/entry.ts';
+import { familyOfKey } from '#course/quiz/pictures/entry.ts';
 import { partInAddress, writePart } from '../../ui/frame/address.ts';
 import { formatFragment, parseFragment, withPart } from '../../ui/frame/fragment.ts';
 import { publicAddress } from '../../ui/frame/public-address.ts';

@@ -1,12 +1,12 @@
 /** Downloads the practice page's questions and flash cards. A failed download shows a notice that offers a retry. */
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { faceIdOf, isCardId } from '../../../course/practice/catalog.ts';
-import { type Plan, roundOf } from '../../../course/practice/plan.ts';
-import type { PracticeRound } from '../../../course/practice/practice-round.ts';
-import { type CaseDraw, keyOfDraw } from '../../../course/practice/puzzle.ts';
-import { moduleOfKey } from '../../../course/quiz/key.ts';
-import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { faceIdOf, isCardId } from '#course/practice/catalog.ts';
+import { type Plan, roundOf } from '#course/practice/plan.ts';
+import type { PracticeRound } from '#course/practice/practice-round.ts';
+import { type CaseDraw, keyOfDraw } from '#course/practice/puzzle.ts';
+import { moduleOfKey } from '#course/quiz/key.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
+import type { Lang } from '#i18n/language.ts';
 import { loadWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { type CardFace, loadCardFaces } from '../cards/faces.ts';

@@ -1,9 +1,9 @@
 /** Export, import and deletion of the saved progress. */
 import { Download, Trash2 } from 'lucide-preact';
 import { useRef, useState } from 'preact/hooks';
-import type { TicketEntry } from '../../../course/drill/tickets.ts';
-import type { ModuleLesson } from '../../../course/progress/added-lessons.ts';
-import { FILE_MEGABYTES_MAX } from '../../../course/progress/file.ts';
+import type { TicketEntry } from '#course/drill/tickets.ts';
+import type { ModuleLesson } from '#course/progress/added-lessons.ts';
+import { FILE_MEGABYTES_MAX } from '#course/progress/file.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';

@@ -1,8 +1,8 @@
 /** Shows what importing a record would change, and asks before anything is written. */
 import { useMemo, useRef } from 'preact/hooks';
-import { importChanges } from '../../../course/progress/import-changes.ts';
-import type { SavedProgress } from '../../../course/progress/saved-progress.ts';
-import { LOCALES } from '../../../i18n/language.ts';
+import { importChanges } from '#course/progress/import-changes.ts';
+import type { SavedProgress } from '#course/progress/saved-progress.ts';
+import { LOCALES } from '#i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Dialog } from '../../ui/frame/Dialog.tsx';
 import { useLang } from '../../ui/frame/lang.ts';

@@ -1,8 +1,8 @@
 /** The primary button at the end of an activity. It names the learner's next step. */
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { LearningPath } from '../../../course/progress/learning-path.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import type { LearningPath } from '#course/progress/learning-path.ts';
+import type { Lang } from '#i18n/language.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';

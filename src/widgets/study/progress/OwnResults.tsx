@@ -4,10 +4,10 @@
  */
 import { Check, Circle } from 'lucide-preact';
 import { useState } from 'preact/hooks';
-import { hoursOf } from '../../../availability/notation/time-unit.ts';
-import { readEntry, type SavedProgress } from '../../../course/progress/saved-progress.ts';
-import type { Measurement } from '../../../course/progress/sections.ts';
-import { spanText } from '../../../i18n/duration.ts';
+import { hoursOf } from '#availability/notation/time-unit.ts';
+import { readEntry, type SavedProgress } from '#course/progress/saved-progress.ts';
+import type { Measurement } from '#course/progress/sections.ts';
+import { spanText } from '#i18n/duration.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useLang } from '../../ui/frame/lang.ts';

@@ -1,11 +1,11 @@
 /** The progress page's results: totals so far, the best score of each quiz, and the lessons to repeat. */
-import { evidenceOf } from '../../../course/advice/evidence.ts';
-import { lessonsToRepeat, moduleLevel } from '../../../course/advice/levels.ts';
-import { placementScore } from '../../../course/advice/placement.ts';
-import { savedAssignmentIds } from '../../../course/assignment/saved-ids.ts';
-import { isQuizPassed } from '../../../course/progress/progress.ts';
-import { readEntry, type SavedProgress } from '../../../course/progress/saved-progress.ts';
-import { idOfKey } from '../../../course/quiz/key.ts';
+import { evidenceOf } from '#course/advice/evidence.ts';
+import { lessonsToRepeat, moduleLevel } from '#course/advice/levels.ts';
+import { placementScore } from '#course/advice/placement.ts';
+import { savedAssignmentIds } from '#course/assignment/saved-ids.ts';
+import { isQuizPassed } from '#course/progress/progress.ts';
+import { readEntry, type SavedProgress } from '#course/progress/saved-progress.ts';
+import { idOfKey } from '#course/quiz/key.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useLang } from '../../ui/frame/lang.ts';

@@ -1,17 +1,17 @@
 /** Tiles with the learner's totals for each kind of activity that they have started. */
 
-import { readAttempts } from '../../../course/exam/attempt.ts';
-import { INCIDENTS_TO_PASS, scoreWritten } from '../../../course/exam/blueprint.ts';
-import { passedIncidents } from '../../../course/exam/incidents.ts';
-import { labStatus } from '../../../course/exercise/credit.ts';
-import { waivedLessons } from '../../../course/progress/added-lessons.ts';
-import { drillTally, SOLVED_KINDS } from '../../../course/progress/drills.ts';
-import { mergedLessonsRead } from '../../../course/progress/merged-lessons.ts';
-import { countIn } from '../../../course/progress/progress.ts';
-import { readEntry, readSection, type SavedProgress } from '../../../course/progress/saved-progress.ts';
-import type { Section } from '../../../course/progress/sections.ts';
-import { bestExam } from '../../../course/progress/standing.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { readAttempts } from '#course/exam/attempt.ts';
+import { INCIDENTS_TO_PASS, scoreWritten } from '#course/exam/blueprint.ts';
+import { passedIncidents } from '#course/exam/incidents.ts';
+import { labStatus } from '#course/exercise/credit.ts';
+import { waivedLessons } from '#course/progress/added-lessons.ts';
+import { drillTally, SOLVED_KINDS } from '#course/progress/drills.ts';
+import { mergedLessonsRead } from '#course/progress/merged-lessons.ts';
+import { countIn } from '#course/progress/progress.ts';
+import { readEntry, readSection, type SavedProgress } from '#course/progress/saved-progress.ts';
+import type { Section } from '#course/progress/sections.ts';
+import { bestExam } from '#course/progress/standing.ts';
+import type { Lang } from '#i18n/language.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { TitledCourse } from './outline.ts';

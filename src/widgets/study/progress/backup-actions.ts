@@ -1,11 +1,11 @@
 /** The actions that export, import and delete the saved progress. */
-import type { Grader } from '../../../course/assignment/grade-attempts.ts';
-import { contestsIn, type Standings } from '../../../course/progress/attempts.ts';
-import { FILE_BYTES_MAX, type OtherKind, readProgressFile } from '../../../course/progress/file.ts';
-import { type ImportContext, withImported } from '../../../course/progress/import.ts';
-import { importChanges } from '../../../course/progress/import-changes.ts';
-import { withSuccessors } from '../../../course/progress/merged-lessons.ts';
-import { listEntries, recordOf, type SavedProgress } from '../../../course/progress/saved-progress.ts';
+import type { Grader } from '#course/assignment/grade-attempts.ts';
+import { contestsIn, type Standings } from '#course/progress/attempts.ts';
+import { FILE_BYTES_MAX, type OtherKind, readProgressFile } from '#course/progress/file.ts';
+import { type ImportContext, withImported } from '#course/progress/import.ts';
+import { importChanges } from '#course/progress/import-changes.ts';
+import { withSuccessors } from '#course/progress/merged-lessons.ts';
+import { listEntries, recordOf, type SavedProgress } from '#course/progress/saved-progress.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { downloadProgress } from '../../ui/progress/export.ts';
 import { progressStore } from '../../ui/progress/store.ts';
@@ -53,7 +53,7 @@ interface Course extends Pick<ImportContext, 'modules'> {
 async function standingsOf(records: readonly SavedProgress[], grade: Grader): Promise<Standings> {
   if (contestsIn(...records).length === 0) return new Map();
   const { assignedTasks, gradeAttempts } = await importWithRetry(
-    () => import('../../../course/assignment/grade-attempts.ts'),
+    () => import('#course/assignment/grade-attempts.ts'),
   );
   return gradeAttempts(records, assignedTasks(records), grade);
 }

@@ -4,7 +4,7 @@
  */
 import de from '#content/i18n/import.de.json' with { type: 'json' };
 import en from '#content/i18n/import.en.json' with { type: 'json' };
-import type { Lang } from '../../../i18n/language.ts';
-import { textsFor } from '../../../i18n/texts.ts';
+import type { Lang } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 
 export const importTexts = (lang: Lang) => textsFor(lang, { de, en });

@@ -1,8 +1,8 @@
 /** Computes the URL and label of the button that leads to the learner's next step in the course. */
-import type { LearningPath, LearningStep } from '../../../course/progress/learning-path.ts';
-import { hasBegun, nextStep, routeStep, stepAfter } from '../../../course/progress/next-step.ts';
-import { readEntry, type SavedProgress } from '../../../course/progress/saved-progress.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import type { LearningPath, LearningStep } from '#course/progress/learning-path.ts';
+import { hasBegun, nextStep, routeStep, stepAfter } from '#course/progress/next-step.ts';
+import { readEntry, type SavedProgress } from '#course/progress/saved-progress.ts';
+import type { Lang } from '#i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { pathTexts } from './path-texts.ts';
 

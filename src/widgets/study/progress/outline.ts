@@ -1,7 +1,7 @@
 /** The course as the progress page and the placement test receive it. */
 
-import type { CourseOutline } from '../../../course/advice/outline.ts';
-import type { LearningPath } from '../../../course/progress/learning-path.ts';
+import type { CourseOutline } from '#course/advice/outline.ts';
+import type { LearningPath } from '#course/progress/learning-path.ts';
 
 export interface TitledCourse extends CourseOutline {
   readonly path: LearningPath;

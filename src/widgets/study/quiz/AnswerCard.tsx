@@ -3,7 +3,7 @@
  * in the site's question.css, because lessons render these components without hydration.
  */
 import type { ComponentChildren } from 'preact';
-import type { Grade } from '../../../course/quiz/grade.ts';
+import type { Grade } from '#course/quiz/grade.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';

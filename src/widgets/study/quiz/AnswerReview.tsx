@@ -2,9 +2,9 @@
 import { Check, Minus, X } from 'lucide-preact';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { type Answer, finalGrade, isSkipped } from '../../../course/quiz/grade.ts';
-import { moduleOfKey } from '../../../course/quiz/key.ts';
-import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import { type Answer, finalGrade, isSkipped } from '#course/quiz/grade.ts';
+import { moduleOfKey } from '#course/quiz/key.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';

@@ -1,6 +1,6 @@
 /** Renders the answer input for the question's type. */
-import type { Answer } from '../../../course/quiz/grade.ts';
-import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import type { Answer } from '#course/quiz/grade.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
 import type { EntryProps } from './entry.ts';
 import { MatchEntry } from './MatchEntry.tsx';
 import { NumberEntry } from './NumberEntry.tsx';

@@ -1,9 +1,9 @@
 /** Renders the picture question at the end of a lesson. It restores the saved answer, and offers another try. */
 import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { isObject } from '../../../course/base/json.ts';
-import { type Answer, isRightAnswer } from '../../../course/quiz/grade.ts';
-import { type PictureEntry, pictureQuestion } from '../../../course/quiz/pictures/entry.ts';
+import { isObject } from '#course/base/json.ts';
+import { type Answer, isRightAnswer } from '#course/quiz/grade.ts';
+import { type PictureEntry, pictureQuestion } from '#course/quiz/pictures/entry.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';

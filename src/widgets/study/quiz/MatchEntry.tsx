@@ -3,7 +3,7 @@
  * onto it.
  */
 import { useState } from 'preact/hooks';
-import { shownOrder } from '../../../course/quiz/shuffle.ts';
+import { shownOrder } from '#course/quiz/shuffle.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { plain } from '../../ui/text/backticks.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';

@@ -1,7 +1,7 @@
 /**
  * The input for a numeric question. After grading, it shows the likely mistake, the correct value and its derivation.
  */
-import type { SettledGrade } from '../../../course/quiz/grade.ts';
+import type { SettledGrade } from '#course/quiz/grade.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { answerNote } from '../../ui/controls/reading-note.ts';
 import { useLang } from '../../ui/frame/lang.ts';

@@ -1,5 +1,5 @@
 /** The options of a choice question, numbered for keyboard shortcuts. */
-import { shownOrder } from '../../../course/quiz/shuffle.ts';
+import { shownOrder } from '#course/quiz/shuffle.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { AnswerCard } from './AnswerCard.tsx';
 import { optionState } from './answer-state.ts';

@@ -2,8 +2,8 @@
 import { ChevronRight } from 'lucide-preact';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { readEntry } from '../../../course/progress/saved-progress.ts';
-import { parseRound } from '../../../course/quiz/saved-round.ts';
+import { readEntry } from '#course/progress/saved-progress.ts';
+import { parseRound } from '#course/quiz/saved-round.ts';
 import { linkCodec, whole } from '../../ui/controls/link-fields.ts';
 import { anchorInAddress } from '../../ui/frame/address.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';

@@ -2,9 +2,9 @@
 import { Check, CircleAlert, X } from 'lucide-preact';
 import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Answer, Grade } from '../../../course/quiz/grade.ts';
-import type { PictureQuestion } from '../../../course/quiz/local-question.ts';
-import { NONE, type Target } from '../../../course/quiz/pictures/family.ts';
+import type { Answer, Grade } from '#course/quiz/grade.ts';
+import type { PictureQuestion } from '#course/quiz/local-question.ts';
+import { NONE, type Target } from '#course/quiz/pictures/family.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';

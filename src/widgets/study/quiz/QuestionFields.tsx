@@ -1,6 +1,6 @@
 /** A question and the fields for its answer. It shows no feedback unless it is given a grade. */
 import type { ComponentChildren } from 'preact';
-import type { Answer, SettledGrade } from '../../../course/quiz/grade.ts';
+import type { Answer, SettledGrade } from '#course/quiz/grade.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
 import { Entry } from './Entry.tsx';

@@ -1,8 +1,8 @@
 /** The form for one question: the answer input, the button that submits it and, once answered, the explanations. */
 import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { type Answer, type Grade, grade } from '../../../course/quiz/grade.ts';
-import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import { type Answer, type Grade, grade } from '#course/quiz/grade.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { loadWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { useLang } from '../../ui/frame/lang.ts';

@@ -1,6 +1,6 @@
 /** Links shown after an answer: to the section that teaches the topic, and to the scenario in the sandbox. */
 import type { ComponentChildren, JSX } from 'preact';
-import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { quizTexts } from './texts.ts';

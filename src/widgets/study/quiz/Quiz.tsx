@@ -1,10 +1,10 @@
 /** A complete quiz: the start screen, the questions one by one, and the result. Wrong answers can be retried. */
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { passMark } from '../../../course/progress/progress.ts';
-import { readEntry } from '../../../course/progress/saved-progress.ts';
-import { SHORT_COURSE_QUIZ } from '../../../course/progress/short-course.ts';
-import { currentQuestionId } from '../../../course/quiz/round.ts';
+import { passMark } from '#course/progress/progress.ts';
+import { readEntry } from '#course/progress/saved-progress.ts';
+import { SHORT_COURSE_QUIZ } from '#course/progress/short-course.ts';
+import { currentQuestionId } from '#course/quiz/round.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useProgress } from '../../ui/progress/useProgress.ts';

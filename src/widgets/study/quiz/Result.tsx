@@ -1,9 +1,9 @@
 /** The result of a quiz round. The missed questions are folded, with links to read about them. */
 import type { JSX } from 'preact';
-import { isQuizPassed, passMark } from '../../../course/progress/progress.ts';
-import type { Score } from '../../../course/progress/sections.ts';
-import { type Questions, type Round, wrongIds } from '../../../course/quiz/round.ts';
-import { weakestTopic } from '../../../course/quiz/weakest-topic.ts';
+import { isQuizPassed, passMark } from '#course/progress/progress.ts';
+import type { Score } from '#course/progress/sections.ts';
+import { type Questions, type Round, wrongIds } from '#course/quiz/round.ts';
+import { weakestTopic } from '#course/quiz/weakest-topic.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';

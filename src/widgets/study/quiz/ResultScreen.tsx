@@ -1,7 +1,7 @@
 /** Renders the result of a quiz or practice round: the score, the weakest topic and one next step. */
 import type { ComponentChildren, JSX } from 'preact';
-import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
+import type { Lang } from '#i18n/language.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { pictureTexts } from '../pictures/texts.ts';

@@ -2,7 +2,7 @@
  * The feedback on an ordering or matching question: for each row, the learner's choice, the correct entry and the
  * reason.
  */
-import type { SettledGrade } from '../../../course/quiz/grade.ts';
+import type { SettledGrade } from '#course/quiz/grade.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { AnswerCard } from './AnswerCard.tsx';

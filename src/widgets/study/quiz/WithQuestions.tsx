@@ -4,7 +4,7 @@
  */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { Questions } from '../../../course/quiz/round.ts';
+import type { Questions } from '#course/quiz/round.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { loadQuestions } from './load-bank.ts';

@@ -1,6 +1,6 @@
 /** The props shared by the answer inputs of all question types. */
-import type { Answer, SettledGrade } from '../../../course/quiz/grade.ts';
-import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import type { Answer, SettledGrade } from '#course/quiz/grade.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
 
 export interface QuestionProps {
   /** Prefix of the fields' ids; unique on the page. */

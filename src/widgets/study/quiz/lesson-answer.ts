@@ -1,6 +1,6 @@
 /** Stores the answer to a question in a lesson. Every lesson loads this file. */
-import type { Answer } from '../../../course/quiz/grade.ts';
-import { idOfKey } from '../../../course/quiz/key.ts';
+import type { Answer } from '#course/quiz/grade.ts';
+import { idOfKey } from '#course/quiz/key.ts';
 import { progressStore } from '../../ui/progress/store.ts';
 
 /** The learner may try again, so the entry also says whether an earlier answer was wrong. */

@@ -2,18 +2,18 @@
  * Downloads the question bank: one file per module and language, and one with retired revisions of questions, to
  * which saved results may still refer. Picture questions have one file that lists them, and one with each family's cases.
  */
-import { idOfKey, isPictureKey, moduleOfKey } from '../../../course/quiz/key.ts';
-import { type BankQuestion, byKey } from '../../../course/quiz/local-bank.ts';
-import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import { idOfKey, isPictureKey, moduleOfKey } from '#course/quiz/key.ts';
+import { type BankQuestion, byKey } from '#course/quiz/local-bank.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
 import {
   type FamilyCases,
   familyOfKey,
   type PictureEntry,
   pictureQuestion,
-} from '../../../course/quiz/pictures/entry.ts';
-import type { FamilyId } from '../../../course/quiz/pictures/family.ts';
-import type { Questions } from '../../../course/quiz/round.ts';
-import type { Lang } from '../../../i18n/language.ts';
+} from '#course/quiz/pictures/entry.ts';
+import type { FamilyId } from '#course/quiz/pictures/family.ts';
+import type { Questions } from '#course/quiz/round.ts';
+import type { Lang } from '#i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { loadDrawing } from '../pictures/load-drawing.ts';
 

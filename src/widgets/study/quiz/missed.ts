@@ -2,7 +2,7 @@
  * Turns a wrongly answered question into a flash card. Lessons load this file, so it must not import the spaced
  * repetition scheduler.
  */
-import { isPictureKey, missedCardId } from '../../../course/quiz/key.ts';
+import { isPictureKey, missedCardId } from '#course/quiz/key.ts';
 import { progressStore } from '../../ui/progress/store.ts';
 
 /**

@@ -1,10 +1,10 @@
 /** Creates and edits a draft answer to a quiz question, and formats the feedback on it. */
 
-import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
-import type { Answer, Grade } from '../../../course/quiz/grade.ts';
-import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import { shownOrder } from '../../../course/quiz/shuffle.ts';
-import { type Lang, narrowNoBreakSpace, noBreakSpace } from '../../../i18n/language.ts';
+import { exact, formatNumber } from '#availability/notation/format-number.ts';
+import type { Answer, Grade } from '#course/quiz/grade.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
+import { shownOrder } from '#course/quiz/shuffle.ts';
+import { type Lang, narrowNoBreakSpace, noBreakSpace } from '#i18n/language.ts';
 import { unitQuestion } from '../../ui/controls/reading-note.ts';
 import { quizTexts } from './texts.ts';
 

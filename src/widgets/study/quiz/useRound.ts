@@ -3,12 +3,12 @@
  * another browser tab show up at once.
  */
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import { readEntry } from '../../../course/progress/saved-progress.ts';
-import { drawAcrossLessons, drawQuiz } from '../../../course/quiz/draw.ts';
-import { drawPartQuiz } from '../../../course/quiz/draw-part.ts';
-import { type Answer, isRightAnswer } from '../../../course/quiz/grade.ts';
-import { idOfKey } from '../../../course/quiz/key.ts';
-import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import { readEntry } from '#course/progress/saved-progress.ts';
+import { drawAcrossLessons, drawQuiz } from '#course/quiz/draw.ts';
+import { drawPartQuiz } from '#course/quiz/draw-part.ts';
+import { type Answer, isRightAnswer } from '#course/quiz/grade.ts';
+import { idOfKey } from '#course/quiz/key.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
 import {
   type Questions,
   type Round,
@@ -17,9 +17,9 @@ import {
   withAnswer,
   withNext,
   withRetry,
-} from '../../../course/quiz/round.ts';
-import { parseRound, toSavedRound, withKnownQuestions } from '../../../course/quiz/saved-round.ts';
-import type { Lang } from '../../../i18n/language.ts';
+} from '#course/quiz/round.ts';
+import { parseRound, toSavedRound, withKnownQuestions } from '#course/quiz/saved-round.ts';
+import type { Lang } from '#i18n/language.ts';
 import { progressStore } from '../../ui/progress/store.ts';
 import { useProgress } from '../../ui/progress/useProgress.ts';
 import { loadBank, loadCases, loadPictureEntries, loadQuestions } from './load-bank.ts';

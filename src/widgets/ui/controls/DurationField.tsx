@@ -1,11 +1,11 @@
 /** A duration input: a text field (`8 h`, `52,6 min`) and a unit selector. */
 
 import type { ComponentChildren } from 'preact';
-import { type Checked, type Issue, type Range, rangeIssue, refused } from '../../../availability/issue.ts';
-import { formatDuration, formatHours, readDuration } from '../../../availability/notation/duration.ts';
-import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
-import { type Duration, hoursOf, type TimeUnit } from '../../../availability/notation/time-unit.ts';
-import { separators } from '../../../i18n/language.ts';
+import { type Checked, type Issue, type Range, rangeIssue, refused } from '#availability/issue.ts';
+import { formatDuration, formatHours, readDuration } from '#availability/notation/duration.ts';
+import { exact, formatNumber } from '#availability/notation/format-number.ts';
+import { type Duration, hoursOf, type TimeUnit } from '#availability/notation/time-unit.ts';
+import { separators } from '#i18n/language.ts';
 import { useLang } from '../frame/lang.ts';
 import { fieldNote } from './reading-note.ts';
 import { SelectInput } from './Select.tsx';

@@ -3,7 +3,7 @@
  * the text is invalid.
  */
 import type { ComponentChildren } from 'preact';
-import type { Issue } from '../../../availability/issue.ts';
+import type { Issue } from '#availability/issue.ts';
 import type { FieldNotation } from './issue-text.ts';
 import { TextField } from './TextField.tsx';
 import { type DraftOptions, useDraft } from './useDraft.ts';

@@ -1,10 +1,10 @@
 /** An input for a number within a range, with an optional unit. */
 
 import type { ComponentChildren } from 'preact';
-import type { Range } from '../../../availability/issue.ts';
-import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
-import { readQuantity } from '../../../availability/notation/quantity.ts';
-import type { Unit } from '../../../availability/notation/units.ts';
+import type { Range } from '#availability/issue.ts';
+import { exact, formatNumber } from '#availability/notation/format-number.ts';
+import { readQuantity } from '#availability/notation/quantity.ts';
+import type { Unit } from '#availability/notation/units.ts';
 import { useLang } from '../frame/lang.ts';
 import { NotationField, type NumberFieldProps } from './NotationField.tsx';
 import { fieldNote } from './reading-note.ts';

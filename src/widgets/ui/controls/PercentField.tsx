@@ -1,8 +1,8 @@
 /** An input for a fraction of 1, shown as a percentage. It accepts `99,99`, `99.99 %` or `0,9999`. */
-import type { Range } from '../../../availability/issue.ts';
-import { formatNumber, significant } from '../../../availability/notation/format-number.ts';
-import { formatPercentExactly, percentOf, readPercent } from '../../../availability/notation/percent.ts';
-import { noBreakSpace, separators } from '../../../i18n/language.ts';
+import type { Range } from '#availability/issue.ts';
+import { formatNumber, significant } from '#availability/notation/format-number.ts';
+import { formatPercentExactly, percentOf, readPercent } from '#availability/notation/percent.ts';
+import { noBreakSpace, separators } from '#i18n/language.ts';
 import { useLang } from '../frame/lang.ts';
 import { NotationField, type NumberFieldProps } from './NotationField.tsx';
 

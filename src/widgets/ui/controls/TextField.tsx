@@ -1,6 +1,6 @@
 /** A labelled text input with its validation error, note and hint, linked by `aria-describedby`. */
 import type { ComponentChildren } from 'preact';
-import type { Issue } from '../../../availability/issue.ts';
+import type { Issue } from '#availability/issue.ts';
 import { useLang } from '../frame/lang.ts';
 import './fields.css';
 import { announced } from '../announce/announced.ts';

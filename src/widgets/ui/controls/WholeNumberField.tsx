@@ -1,9 +1,9 @@
 /** An input for an integer within a range. */
 
-import { accepted, type Checked, rangeIssue, refused } from '../../../availability/issue.ts';
-import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
-import { readQuantity } from '../../../availability/notation/quantity.ts';
-import type { Unit } from '../../../availability/notation/units.ts';
+import { accepted, type Checked, rangeIssue, refused } from '#availability/issue.ts';
+import { exact, formatNumber } from '#availability/notation/format-number.ts';
+import { readQuantity } from '#availability/notation/quantity.ts';
+import type { Unit } from '#availability/notation/units.ts';
 import { useLang } from '../frame/lang.ts';
 import { NotationField, type NumberFieldProps } from './NotationField.tsx';
 import { fieldNote } from './reading-note.ts';

@@ -1,8 +1,8 @@
 /** Localised validation messages for input fields. */
 
-import type { Issue } from '../../../availability/issue.ts';
-import { PERCENT } from '../../../availability/notation/units.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import type { Issue } from '#availability/issue.ts';
+import { PERCENT } from '#availability/notation/units.ts';
+import type { Lang } from '#i18n/language.ts';
 import { unitQuestion } from './reading-note.ts';
 import { sharedTexts } from './texts.ts';
 

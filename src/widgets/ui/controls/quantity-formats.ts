@@ -1,8 +1,8 @@
 /** The link formats that need the parsers for numbers and durations, which other widgets should not have to load. */
-import { type Range, rangeIssue } from '../../../availability/issue.ts';
-import { readDuration } from '../../../availability/notation/duration.ts';
-import { readNumber } from '../../../availability/notation/read-number.ts';
-import type { Duration, TimeUnit } from '../../../availability/notation/time-unit.ts';
+import { type Range, rangeIssue } from '#availability/issue.ts';
+import { readDuration } from '#availability/notation/duration.ts';
+import { readNumber } from '#availability/notation/read-number.ts';
+import type { Duration, TimeUnit } from '#availability/notation/time-unit.ts';
 import type { Format } from './link-format.ts';
 
 /** The format of a fraction of 1, such as `0.9999` or `1e-7`. */

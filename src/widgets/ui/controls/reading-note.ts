@@ -1,19 +1,20 @@
 /** Notes that explain how an ambiguous or converted value was interpreted. */
-import de from '#content/i18n/reading.de.json' with { type: 'json' };
-import en from '#content/i18n/reading.en.json' with { type: 'json' };
-import { type Range, rangeIssue } from '../../../availability/issue.ts';
-import { formatNumber, significant } from '../../../availability/notation/format-number.ts';
-import { quantityReadings } from '../../../availability/notation/quantity.ts';
+
+import { type Range, rangeIssue } from '#availability/issue.ts';
+import { formatNumber, significant } from '#availability/notation/format-number.ts';
+import { quantityReadings } from '#availability/notation/quantity.ts';
 import {
   convert,
   decimalCounterpart,
   isTimeUnit,
   type Quantity,
   type Unit,
-} from '../../../availability/notation/units.ts';
-import { unitSymbol } from '../../../i18n/duration.ts';
-import { type Lang, narrowNoBreakSpace, noBreakSpace, separators } from '../../../i18n/language.ts';
-import { textsFor } from '../../../i18n/texts.ts';
+} from '#availability/notation/units.ts';
+import de from '#content/i18n/reading.de.json' with { type: 'json' };
+import en from '#content/i18n/reading.en.json' with { type: 'json' };
+import { unitSymbol } from '#i18n/duration.ts';
+import { type Lang, narrowNoBreakSpace, noBreakSpace, separators } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 
 /**
  * Formats a quantity for a note. Groups digits with spaces, because a comma or point may be what made the input

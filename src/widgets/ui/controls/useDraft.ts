@@ -3,7 +3,7 @@
  * invalid, the value from before the entry is restored, so that no prefix of rejected text stays in effect.
  */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Checked, Issue } from '../../../availability/issue.ts';
+import type { Checked, Issue } from '#availability/issue.ts';
 
 export interface DraftOptions<Value, Problem> {
   readonly value: Value;

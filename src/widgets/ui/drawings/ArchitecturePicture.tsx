@@ -1,5 +1,5 @@
 /** A small picture of an architecture, without words: its servers, the shop and where the shop's data lies. */
-import type { Architecture } from '../../../course/three-architectures/architectures.ts';
+import type { Architecture } from '#course/three-architectures/architectures.ts';
 import './architecture.css';
 import { At } from './cast/At.tsx';
 import { Cable } from './cast/Cable.tsx';

@@ -1,7 +1,7 @@
 /** The warning that stands beside every command with which a disk enters or leaves a pool. */
 import de from '#content/i18n/boot-warning.de.json' with { type: 'json' };
 import en from '#content/i18n/boot-warning.en.json' with { type: 'json' };
-import { textsFor } from '../../../i18n/texts.ts';
+import { textsFor } from '#i18n/texts.ts';
 import { useLang } from '../frame/lang.ts';
 import { pagePath } from '../frame/page-path.ts';
 import { Status } from './StatusIcon.tsx';

@@ -1,6 +1,6 @@
 /** Status icons: each state has a shape as well as a colour. */
 import type { ComponentChildren } from 'preact';
-import type { Tone } from '../../../course/base/tone.ts';
+import type { Tone } from '#course/base/tone.ts';
 import './drawing.css';
 
 export type { Tone };

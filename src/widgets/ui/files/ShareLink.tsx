@@ -4,8 +4,8 @@
  */
 import de from '#content/i18n/share-link.de.json' with { type: 'json' };
 import en from '#content/i18n/share-link.en.json' with { type: 'json' };
-import { SAFE_LINK_LENGTH } from '../../../course/files/packed.ts';
-import { textsFor } from '../../../i18n/texts.ts';
+import { SAFE_LINK_LENGTH } from '#course/files/packed.ts';
+import { textsFor } from '#i18n/texts.ts';
 import { LinkButton } from '../controls/Button.tsx';
 import { CopyButton } from '../frame/CopyButton.tsx';
 import { useLang } from '../frame/lang.ts';

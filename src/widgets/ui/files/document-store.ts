@@ -2,7 +2,7 @@
  * Stores a trainer's documents of one kind in this browser. Each has its own key, so that a corrupt one does not
  * affect the others.
  */
-import { parseJson } from '../../../course/base/json.ts';
+import { parseJson } from '#course/base/json.ts';
 import { readStored, removeStored, storeOrReport } from '../frame/unsaved.ts';
 
 export class DocumentStore {

@@ -1,5 +1,5 @@
-import { decodeText } from '../../../course/files/decode-text.ts';
-import type { FileProblem } from '../../../course/files/problem.ts';
+import { decodeText } from '#course/files/decode-text.ts';
+import type { FileProblem } from '#course/files/problem.ts';
 
 /** Reads a file as text. A file larger than `bytesMax` is rejected without being read. */
 export async function readText(

@@ -1,9 +1,9 @@
 /** Messages about shared files and links. */
 import de from '#content/i18n/files.de.json' with { type: 'json' };
 import en from '#content/i18n/files.en.json' with { type: 'json' };
-import type { FileKind, FileProblem } from '../../../course/files/problem.ts';
-import type { Lang } from '../../../i18n/language.ts';
-import { textsFor } from '../../../i18n/texts.ts';
+import type { FileKind, FileProblem } from '#course/files/problem.ts';
+import type { Lang } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 
 export const fileTexts = (lang: Lang) => textsFor(lang, { de, en });
 

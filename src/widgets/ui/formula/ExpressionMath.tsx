@@ -1,7 +1,7 @@
 /** Draws a formula tree as MathML: readable on the page and by assistive technology. */
 import { type ComponentChild, Fragment } from 'preact';
-import type { Expression, Quantity } from '../../../availability/expression.ts';
-import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
+import type { Expression, Quantity } from '#availability/expression.ts';
+import { exact, formatNumber } from '#availability/notation/format-number.ts';
 import { sharedTexts } from '../controls/texts.ts';
 import { useLang } from '../frame/lang.ts';
 import { binomialTerms } from './chunks.ts';

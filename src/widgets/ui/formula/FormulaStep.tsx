@@ -1,6 +1,6 @@
 /** One line of a computation: symbol = formula = formula with numbers = result. */
-import { type Expression, type Quantity, quantity } from '../../../availability/expression.ts';
-import type { CalculationStep } from '../../../availability/step.ts';
+import { type Expression, type Quantity, quantity } from '#availability/expression.ts';
+import type { CalculationStep } from '#availability/step.ts';
 import { useLang } from '../frame/lang.ts';
 import { chunksOf } from './chunks.ts';
 import { ExpressionMath, QuantityMath, type Shown } from './ExpressionMath.tsx';

@@ -6,7 +6,7 @@ import {
   number,
   power,
   product,
-} from '../../../availability/expression.ts';
+} from '#availability/expression.ts';
 import { precedenceOf } from './precedence.ts';
 
 /** A piece that stays together: operator, opening brackets, expression, closing brackets. */

@@ -1,4 +1,4 @@
-import type { Expression } from '../../../availability/expression.ts';
+import type { Expression } from '#availability/expression.ts';
 
 /**
  * Returns an expression's operator precedence: sums 1, products 2, powers 3, and 4 for terms that never need

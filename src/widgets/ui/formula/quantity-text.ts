@@ -1,9 +1,9 @@
 /** Formats the numbers in a formula so that their significant digits are visible. */
-import type { Quantity } from '../../../availability/expression.ts';
-import { formatDuration } from '../../../availability/notation/duration.ts';
-import { formatNumber, significant } from '../../../availability/notation/format-number.ts';
-import { formatAvailability } from '../../../availability/notation/percent.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import type { Quantity } from '#availability/expression.ts';
+import { formatDuration } from '#availability/notation/duration.ts';
+import { formatNumber, significant } from '#availability/notation/format-number.ts';
+import { formatAvailability } from '#availability/notation/percent.ts';
+import type { Lang } from '#i18n/language.ts';
 
 type Measured = Pick<Quantity, 'value' | 'unit'>;
 

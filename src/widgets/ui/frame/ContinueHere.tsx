@@ -5,7 +5,7 @@
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import de from '#content/i18n/ownership.de.json' with { type: 'json' };
 import en from '#content/i18n/ownership.en.json' with { type: 'json' };
-import { textsFor } from '../../../i18n/texts.ts';
+import { textsFor } from '#i18n/texts.ts';
 import { useLang } from './lang.ts';
 import './continue-here.css';
 import type { Ownership } from '../progress/ownership.ts';

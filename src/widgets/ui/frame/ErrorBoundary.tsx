@@ -1,7 +1,7 @@
 /** Catches a widget's errors and shows a message with a retry button, so that the rest of the page keeps working. */
 import type { FunctionComponent } from 'preact';
 import { Component } from 'preact';
-import type { Lang } from '../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { frameTexts } from './frame-texts.ts';
 import { LangContext, useLang } from './lang.ts';
 

@@ -4,7 +4,7 @@
  */
 
 import type { ComponentChildren } from 'preact';
-import type { TextLookup } from '../../../i18n/texts.ts';
+import type { TextLookup } from '#i18n/texts.ts';
 import { Guess, type GuessProps } from './Guess.tsx';
 import { useDebouncedSentence } from './useDebouncedSentence.ts';
 import type { LinkedSettings } from './useLinkedSettings.ts';

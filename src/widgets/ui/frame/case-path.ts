@@ -1,6 +1,6 @@
 /** Builds the URL of a troubleshooting drill. The case number identifies one reproducible variant of a drill. */
 
-import type { Lang } from '../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { fragmentTo } from './fragment.ts';
 import { pagePath } from './page-path.ts';
 

@@ -1,5 +1,5 @@
 /** Adds a checksum as the first field of a widget's link, because a truncated link could hold other valid settings. */
-import { fingerprintOf } from '../../../course/base/fingerprint.ts';
+import { fingerprintOf } from '#course/base/fingerprint.ts';
 import type { Fields } from './fragment.ts';
 
 /** Six letters and digits miss one corrupted URL in two billion. */

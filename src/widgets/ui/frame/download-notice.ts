@@ -4,8 +4,8 @@
 
 import de from '#content/i18n/download.de.json' with { type: 'json' };
 import en from '#content/i18n/download.en.json' with { type: 'json' };
-import { toLang } from '../../../i18n/language.ts';
-import { textsFor } from '../../../i18n/texts.ts';
+import { toLang } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 
 /** Dispatched on `window` before the downloads are repeated. */
 export const RETRY_EVENT = 'quorate:retry-downloads';

@@ -1,7 +1,7 @@
 import de from '#content/i18n/embed.de.json' with { type: 'json' };
 import en from '#content/i18n/embed.en.json' with { type: 'json' };
-import { type Lang, ROOT_LANGUAGE } from '../../../i18n/language.ts';
-import { textsFor } from '../../../i18n/texts.ts';
+import { type Lang, ROOT_LANGUAGE } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 import { formatFragment, parseFragment } from './fragment.ts';
 import { pagePath } from './page-path.ts';
 

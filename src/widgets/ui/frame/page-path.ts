@@ -1,5 +1,5 @@
 /** Builds the URL paths of the site's pages. */
-import { type Lang, languageFolder, ROOT_LANGUAGE, splitLanguage } from '../../../i18n/language.ts';
+import { type Lang, languageFolder, ROOT_LANGUAGE, splitLanguage } from '#i18n/language.ts';
 
 /** Returns a page's URL path in a language: `pagePath('en', 'zfs/pools#mirror')` is `/en/zfs/pools/#mirror`. */
 export function pagePath(lang: Lang, slug: string): string {

@@ -2,7 +2,7 @@
  * Handles the public URL at which the audience can reach the course, which may differ from the one that the presenter
  * uses.
  */
-import { ROOT_LANGUAGE } from '../../../i18n/language.ts';
+import { ROOT_LANGUAGE } from '#i18n/language.ts';
 import { readStorage } from '../browser/web-storage.ts';
 import { pagePath } from './page-path.ts';
 

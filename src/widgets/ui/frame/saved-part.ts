@@ -4,7 +4,7 @@
  * link goes to session storage, and applies only while the URL stays the same.
  */
 
-import { ROOT_LANGUAGE } from '../../../i18n/language.ts';
+import { ROOT_LANGUAGE } from '#i18n/language.ts';
 import { readSessionStorage, writeSessionStorage } from '../browser/web-storage.ts';
 import type { SavedWork } from '../progress/ownership.ts';
 import { progressStore } from '../progress/store.ts';

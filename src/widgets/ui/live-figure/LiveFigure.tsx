@@ -12,7 +12,7 @@ import {
   type Setting,
 } from './figure.ts';
 import './live-figure.css';
-import type { Lang } from '../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { announced } from '../announce/announced.ts';
 import { useLang } from '../frame/lang.ts';
 import { Stage } from './Stage.tsx';

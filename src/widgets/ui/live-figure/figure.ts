@@ -4,8 +4,8 @@
  */
 import type { LucideIcon } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
-import type { HaTimeouts } from '../../../course/models/cluster/failover-timeline.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import type { HaTimeouts } from '#course/models/cluster/failover-timeline.ts';
+import type { Lang } from '#i18n/language.ts';
 import type { Point } from '../drawings/cast/geometry.ts';
 
 /** The width of a picture in its own units. `narrow` serves phones, and frames that are printed side by side. */

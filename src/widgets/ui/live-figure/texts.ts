@@ -1,8 +1,8 @@
 /** The labels of a live figure's controls, and the words that many figures have in their picture. */
 import de from '#content/i18n/live-figure.de.json' with { type: 'json' };
 import en from '#content/i18n/live-figure.en.json' with { type: 'json' };
-import type { Lang } from '../../../i18n/language.ts';
-import { textsFor } from '../../../i18n/texts.ts';
+import type { Lang } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 import type { FigureTexts } from './figure.ts';
 
 export const liveFigureTexts = (lang: Lang) => textsFor(lang, { de, en });

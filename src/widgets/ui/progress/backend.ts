@@ -1,5 +1,5 @@
 /** Defines the storage interface of `ProgressStore`, and implements it with `localStorage`. */
-import { isLegacyStorageKey } from '../../../course/progress/migrate.ts';
+import { isLegacyStorageKey } from '#course/progress/migrate.ts';
 import { isPrerendering, whenOpened } from '../browser/prerendering.ts';
 import { PROGRESS_KEY_PREFIX } from '../browser/storage-keys.ts';
 import { localSlot, type StorageSlot } from '../browser/stored-document.ts';

@@ -1,5 +1,5 @@
-import { formatProgress } from '../../../course/progress/format.ts';
-import type { SavedProgress } from '../../../course/progress/saved-progress.ts';
+import { formatProgress } from '#course/progress/format.ts';
+import type { SavedProgress } from '#course/progress/saved-progress.ts';
 import { requestPersistence } from '../browser/persist.ts';
 import { saveJsonFile } from '../browser/save-file.ts';
 

@@ -2,8 +2,8 @@
  * The store for the saved progress, and the only code that writes it. It re-reads storage before each write, so that
  * changes from several tabs are merged.
  */
-import { formatProgress, type ParsedProgress, parseProgress } from '../../../course/progress/format.ts';
-import { migrate } from '../../../course/progress/migrate.ts';
+import { formatProgress, type ParsedProgress, parseProgress } from '#course/progress/format.ts';
+import { migrate } from '#course/progress/migrate.ts';
 import {
   clearProgress,
   EMPTY_PROGRESS,
@@ -13,8 +13,8 @@ import {
   type SavedProgress,
   sectionsWithNewWork,
   withEntry,
-} from '../../../course/progress/saved-progress.ts';
-import type { IdIn, Section, Values } from '../../../course/progress/sections.ts';
+} from '#course/progress/saved-progress.ts';
+import type { IdIn, Section, Values } from '#course/progress/sections.ts';
 import { requestPersistence } from '../browser/persist.ts';
 import { StoredDocument } from '../browser/stored-document.ts';
 import { localBackend, type ProgressBackend } from './backend.ts';

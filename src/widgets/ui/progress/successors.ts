@@ -1,4 +1,4 @@
-import { SUCCESSORS_META, type Successors } from '../../../course/progress/merged-lessons.ts';
+import { SUCCESSORS_META, type Successors } from '#course/progress/merged-lessons.ts';
 
 /** The merged and split lessons that the page lists. */
 export function successorsOfPage(): Successors {

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { EMPTY_PROGRESS, type SavedProgress } from '../../../course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS, type SavedProgress } from '#course/progress/saved-progress.ts';
 import { type ProgressProblem, progressStore } from './store.ts';
 
 interface ProgressState {

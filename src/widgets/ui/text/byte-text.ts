@@ -1,6 +1,6 @@
 /** Formats byte sizes for the reader's language. */
-import { formatNumber, significant } from '../../../availability/notation/format-number.ts';
-import { type Lang, noBreakSpace } from '../../../i18n/language.ts';
+import { formatNumber, significant } from '#availability/notation/format-number.ts';
+import { type Lang, noBreakSpace } from '#i18n/language.ts';
 
 const BINARY = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB', 'EiB'] as const;
 const DECIMAL = ['B', 'kB', 'MB', 'GB', 'TB', 'PB', 'EB'] as const;

@@ -5,7 +5,7 @@
 import { computed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
-import { tabOf } from '../../../course/web-interface/browser.ts';
+import { tabOf } from '#course/web-interface/browser.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { browserOf } from '../browser.ts';
 import { focusTerminal } from '../focus.ts';

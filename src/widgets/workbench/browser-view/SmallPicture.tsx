@@ -3,7 +3,7 @@
  * its parts.
  */
 
-import { clockText } from '../../../i18n/duration.ts';
+import { clockText } from '#i18n/duration.ts';
 import { QDeviceMark } from '../../ui/drawings/GuestMark.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { Building } from '../picture/Building.tsx';

@@ -2,8 +2,8 @@
  * Describes a click path (the steps that perform a task in the web interface) as text, using the dialogs' own labels.
  */
 
-import type { Step } from '../../../course/exercise/exercise.ts';
-import { formatFault } from '../../../course/script/directives.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import { formatFault } from '#course/script/directives.ts';
 import {
   type Action,
   type Click,
@@ -11,17 +11,17 @@ import {
   type Context,
   contextOf,
   fillForm,
-} from '../../../course/web-interface/action.ts';
-import { findAction } from '../../../course/web-interface/actions/index.ts';
-import { type Field, type Form, isEditable } from '../../../course/web-interface/form.ts';
-import type { LabelText } from '../../../course/web-interface/labels.ts';
-import { DATACENTER, kindOf, MENUS } from '../../../course/web-interface/menus.ts';
-import type { ClickPathMove } from '../../../course/web-interface/path.ts';
-import type { Lang } from '../../../i18n/language.ts';
-import { clusterResources, type ResourceRow } from '../../../shell/api/resources.ts';
-import type { ShellWorld } from '../../../shell/types.ts';
-import { guestOption } from '../../../simulator/settings/guest-options.ts';
-import { splitList } from '../../../simulator/settings/values.ts';
+} from '#course/web-interface/action.ts';
+import { findAction } from '#course/web-interface/actions/index.ts';
+import { type Field, type Form, isEditable } from '#course/web-interface/form.ts';
+import type { LabelText } from '#course/web-interface/labels.ts';
+import { DATACENTER, kindOf, MENUS } from '#course/web-interface/menus.ts';
+import type { ClickPathMove } from '#course/web-interface/path.ts';
+import type { Lang } from '#i18n/language.ts';
+import { clusterResources, type ResourceRow } from '#shell/api/resources.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { guestOption } from '#simulator/settings/guest-options.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import { clusterViewTexts } from '../web-interface/texts.ts';
 import { ARROW, type Crumb, type FieldGroup, type PathStep } from './step.ts';
 import { clickPathTexts, type PathTexts } from './texts.ts';

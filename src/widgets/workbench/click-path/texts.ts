@@ -4,8 +4,8 @@
  */
 import de from '#content/i18n/click-path.de.json' with { type: 'json' };
 import en from '#content/i18n/click-path.en.json' with { type: 'json' };
-import type { Lang } from '../../../i18n/language.ts';
-import { type Texts, textsFor } from '../../../i18n/texts.ts';
+import type { Lang } from '#i18n/language.ts';
+import { type Texts, textsFor } from '#i18n/texts.ts';
 
 export type PathTexts = Texts<keyof typeof en>;
 

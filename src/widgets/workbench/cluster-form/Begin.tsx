@@ -3,9 +3,9 @@
  * `<Begin>`.
  */
 import { useEffect, useId, useState } from 'preact/hooks';
-import { canHaveCeph, NODES_MAX, topologiesOf } from '../../../simulator/scenarios/custom-cluster-name.ts';
-import { DEFAULT_RELEASE } from '../../../simulator/scenarios/release-name.ts';
-import { RELEASES } from '../../../simulator/scenarios/releases.ts';
+import { canHaveCeph, NODES_MAX, topologiesOf } from '#simulator/scenarios/custom-cluster-name.ts';
+import { DEFAULT_RELEASE } from '#simulator/scenarios/release-name.ts';
+import { RELEASES } from '#simulator/scenarios/releases.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import '../../ui/controls/fields.css';
 import { Select } from '../../ui/controls/Select.tsx';
@@ -13,8 +13,8 @@ import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import '../../ui/frame/frame.css';
 import de from '#content/i18n/cluster-form.de.json' with { type: 'json' };
 import en from '#content/i18n/cluster-form.en.json' with { type: 'json' };
-import type { Start } from '../../../course/start/start.ts';
-import { type Texts, textsFor } from '../../../i18n/texts.ts';
+import type { Start } from '#course/start/start.ts';
+import { type Texts, textsFor } from '#i18n/texts.ts';
 import { initialPart } from '../../ui/frame/saved-part.ts';
 import { loadSceneFromLink } from '../scene/linked-run.ts';
 import { openScene } from '../scene/page-scenes.ts';

@@ -2,17 +2,17 @@
  * Converts between the cluster form's choices and a Start (the description of a simulation's initial state), and
  * keeps the choices consistent.
  */
-import { GUESTS, HA_GUESTS } from '../../../course/start/presets.ts';
-import type { Start } from '../../../course/start/start.ts';
-import type { PveRelease } from '../../../simulator/os/pve-releases.ts';
+import { GUESTS, HA_GUESTS } from '#course/start/presets.ts';
+import type { Start } from '#course/start/start.ts';
+import type { PveRelease } from '#simulator/os/pve-releases.ts';
 import {
   type CustomCluster,
   canHaveCeph,
   customClusterName,
   parseCustomClusterName,
   topologiesOf,
-} from '../../../simulator/scenarios/custom-cluster-name.ts';
-import { DEFAULT_RELEASE, migrateRelease } from '../../../simulator/scenarios/release-name.ts';
+} from '#simulator/scenarios/custom-cluster-name.ts';
+import { DEFAULT_RELEASE, migrateRelease } from '#simulator/scenarios/release-name.ts';
 
 /** Vdevs of the pool `tank` that every node gets, on its SATA disks. */
 const LAYOUTS = [

@@ -4,7 +4,7 @@
  */
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { clockText, spanText } from '../../../i18n/duration.ts';
+import { clockText, spanText } from '#i18n/duration.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import './cluster.css';
 import './guests.css';

@@ -1,8 +1,8 @@
 /** Predicts when guests that are down will come back, computing in small steps to keep the page responsive. */
 
 import { useEffect, useState } from 'preact/hooks';
-import type { Forecast } from '../../../shell/forecast.ts';
-import { NotLoaded } from '../../../simulator/kernel/not-loaded.ts';
+import type { Forecast } from '#shell/forecast.ts';
+import { NotLoaded } from '#simulator/kernel/not-loaded.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 
@@ -18,7 +18,7 @@ export function useForecast(scene: ClusterScene, downGuests: readonly string[]):
     if (downGuests.length === 0) return undefined;
     let isCancelled = false;
     const startForecast = async () => {
-      const { forecast } = await importWithRetry(() => import('../../../shell/forecast.ts'));
+      const { forecast } = await importWithRetry(() => import('#shell/forecast.ts'));
       if (isCancelled || !scene.world) return;
       const steps = forecast(scene.world, downGuests);
       const runStep = () => {

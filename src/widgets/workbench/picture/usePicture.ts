@@ -5,8 +5,8 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { World } from '../../../simulator/cluster.ts';
-import type { Input } from '../../../simulator/kernel/types.ts';
+import type { World } from '#simulator/cluster.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { useIsShown } from '../../ui/frame/useIsShown.ts';

@@ -2,7 +2,7 @@
  * View models of the cluster and pool pictures, as localised plain data. Built in `model/`, rendered by the
  * components.
  */
-import type { Input } from '../../../simulator/kernel/types.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import type { Tone } from '../../ui/drawings/StatusIcon.tsx';
 
 export type { Tone };

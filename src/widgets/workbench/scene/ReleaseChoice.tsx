@@ -1,6 +1,6 @@
 /** A drop-down for the Proxmox VE release that runs on the nodes. */
 import { useId } from 'preact/hooks';
-import { RELEASES, splitRelease } from '../../../simulator/scenarios/releases.ts';
+import { RELEASES, splitRelease } from '#simulator/scenarios/releases.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import type { ClusterScene } from './page-scenes.ts';
 import { chooseRelease } from './release.ts';

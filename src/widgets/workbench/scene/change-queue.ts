@@ -3,8 +3,8 @@
  * order afterwards.
  */
 import { type Signal, signal } from '@preact/signals';
-import { NotLoaded } from '../../../simulator/kernel/not-loaded.ts';
-import type { Input } from '../../../simulator/kernel/types.ts';
+import { NotLoaded } from '#simulator/kernel/not-loaded.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 
 interface Change {

@@ -1,6 +1,6 @@
 /** Advances virtual time at a chosen speed, or to the next event. The page clock supplies the real time. */
-import type { Simulation } from '../../../simulator/kernel/simulation.ts';
-import type { KernelWorld, SimEvent } from '../../../simulator/kernel/types.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
+import type { KernelWorld, SimEvent } from '#simulator/kernel/types.ts';
 import type { HasTime } from './page-clock.ts';
 
 /**

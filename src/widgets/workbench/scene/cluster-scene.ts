@@ -3,19 +3,19 @@
  * terminals.
  */
 
-import { type Task, withDownloads } from '../../../course/base/task.ts';
-import { outcomeOf } from '../../../course/run/outcome.ts';
-import { encodeRun, readRun } from '../../../course/run/saved-run.ts';
-import { buildStart } from '../../../course/start/build.ts';
-import type { Start, StepsReference } from '../../../course/start/start.ts';
-import { FALLBACK_LANGUAGE, type Lang } from '../../../i18n/language.ts';
-import { totalWork } from '../../../shell/limits.ts';
-import { definitionOf, shellDefinition } from '../../../shell/on-demand.ts';
-import { prefetchPrograms, registry, wordsIn } from '../../../shell/programs/registry.ts';
-import type { ShellWorld } from '../../../shell/types.ts';
-import { Simulation } from '../../../simulator/kernel/simulation.ts';
-import type { Input } from '../../../simulator/kernel/types.ts';
-import { isMilestone } from '../../../simulator/story/milestones.ts';
+import { type Task, withDownloads } from '#course/base/task.ts';
+import { outcomeOf } from '#course/run/outcome.ts';
+import { encodeRun, readRun } from '#course/run/saved-run.ts';
+import { buildStart } from '#course/start/build.ts';
+import type { Start, StepsReference } from '#course/start/start.ts';
+import { FALLBACK_LANGUAGE, type Lang } from '#i18n/language.ts';
+import { totalWork } from '#shell/limits.ts';
+import { definitionOf, shellDefinition } from '#shell/on-demand.ts';
+import { prefetchPrograms, registry, wordsIn } from '#shell/programs/registry.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { Simulation } from '#simulator/kernel/simulation.ts';
+import type { Input } from '#simulator/kernel/types.ts';
+import { isMilestone } from '#simulator/story/milestones.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { type DownloadedWorld, preparedWorld } from './prepared-world.ts';
 import type { SceneRuntime } from './runtime.ts';

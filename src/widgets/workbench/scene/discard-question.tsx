@@ -2,8 +2,8 @@
 import { render } from 'preact';
 import de from '#content/i18n/discard.de.json' with { type: 'json' };
 import en from '#content/i18n/discard.en.json' with { type: 'json' };
-import type { Lang } from '../../../i18n/language.ts';
-import { textsFor } from '../../../i18n/texts.ts';
+import type { Lang } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useLang } from '../../ui/frame/lang.ts';

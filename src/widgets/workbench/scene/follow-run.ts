@@ -1,7 +1,7 @@
 /** Synchronises a simulation with one running in another window, simulating only the difference. */
-import type { Start } from '../../../course/start/start.ts';
-import type { JournalEntry, Simulation } from '../../../simulator/kernel/simulation.ts';
-import type { KernelWorld } from '../../../simulator/kernel/types.ts';
+import type { Start } from '#course/start/start.ts';
+import type { JournalEntry, Simulation } from '#simulator/kernel/simulation.ts';
+import type { KernelWorld } from '#simulator/kernel/types.ts';
 
 /**
  * The state of the other window's simulation: its recorded inputs, its end time (`endMs`) and the time on display

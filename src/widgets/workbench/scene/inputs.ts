@@ -1,5 +1,5 @@
 import { effect, untracked } from '@preact/signals';
-import type { Input } from '../../../simulator/kernel/types.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import type { ClusterScene } from './page-scenes.ts';
 
 /** Whether an input came from the learner. Logins and terminal resizes do not: the page sends them automatically. */

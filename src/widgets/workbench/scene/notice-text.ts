@@ -1,7 +1,7 @@
 /** Formats a scene's notice (an error or status message) in the reader's language. */
-import { RUN_LIMITS, type RunLimit } from '../../../course/run/limits.ts';
-import { clockText } from '../../../i18n/duration.ts';
-import type { Texts } from '../../../i18n/texts.ts';
+import { RUN_LIMITS, type RunLimit } from '#course/run/limits.ts';
+import { clockText } from '#i18n/duration.ts';
+import type { Texts } from '#i18n/texts.ts';
 import type { DamagedLink, Notice } from './notice.ts';
 import type { SceneText } from './texts.ts';
 

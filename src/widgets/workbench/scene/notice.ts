@@ -2,8 +2,8 @@
  * The status and error notices of a scene (a page's running simulation), as data. Widgets format them in the reader's
  * language.
  */
-import type { ReplayStop } from '../../../course/run/replay.ts';
-import type { SavedRunProblem } from '../../../course/run/saved-run.ts';
+import type { ReplayStop } from '#course/run/replay.ts';
+import type { SavedRunProblem } from '#course/run/saved-run.ts';
 
 /** The reason why a link could not be used. The `bench-` codes mean invalid ZFS sandbox settings or commands. */
 export type DamagedLink =

@@ -1,6 +1,6 @@
 /** Decides whether work that continues from a link may take the place of the learner's own saved work on that page. */
-import { fingerprintOf } from '../../../course/base/fingerprint.ts';
-import { decodeRun } from '../../../course/run/saved-run.ts';
+import { fingerprintOf } from '#course/base/fingerprint.ts';
+import { decodeRun } from '#course/run/saved-run.ts';
 import { partInAddress } from '../../ui/frame/address.ts';
 import { savedFields } from '../../ui/frame/saved-part.ts';
 import { isLearnerInput } from './inputs.ts';

@@ -3,10 +3,10 @@
  */
 
 import { effect, signal } from '@preact/signals';
-import { type Start, toStart } from '../../../course/start/start.ts';
-import type { Lang } from '../../../i18n/language.ts';
-import type { ShellWorld } from '../../../shell/types.ts';
-import { NotLoaded } from '../../../simulator/kernel/not-loaded.ts';
+import { type Start, toStart } from '#course/start/start.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { NotLoaded } from '#simulator/kernel/not-loaded.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { observableList } from '../../ui/frame/observable-list.ts';
 import type { ClockSpeed } from './clock-speed.ts';
@@ -64,7 +64,7 @@ const areProgramsLoaded = signal(false);
 
 /** Loads all shell programs. Needed before a script runs synchronously, since it cannot wait for a download halfway. */
 export async function loadAllPrograms(): Promise<void> {
-  await importWithRetry(() => import('../../../shell/programs/index.ts'));
+  await importWithRetry(() => import('#shell/programs/index.ts'));
   areProgramsLoaded.value = true;
 }
 

@@ -4,8 +4,8 @@
  */
 
 import { batch, type Signal, signal } from '@preact/signals';
-import type { JournalEntry, Simulation } from '../../../simulator/kernel/simulation.ts';
-import type { Input, KernelWorld } from '../../../simulator/kernel/types.ts';
+import type { JournalEntry, Simulation } from '#simulator/kernel/simulation.ts';
+import type { Input, KernelWorld } from '#simulator/kernel/types.ts';
 import { ChangeQueue } from './change-queue.ts';
 import { advanceToActivity, type ClockSpeed, passTime, virtualMs, watchActivity } from './clock-speed.ts';
 import { messageOf, type Notice } from './notice.ts';

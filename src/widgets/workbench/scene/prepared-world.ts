@@ -3,10 +3,10 @@
  * Start (its cluster and setup commands), so that the browser can skip the setup.
  */
 
-import { type Task, waitFor } from '../../../course/base/task.ts';
-import { unpackWorld } from '../../../course/start/packed-world.ts';
-import { isSameStart, type Start } from '../../../course/start/start.ts';
-import type { ShellWorld } from '../../../shell/types.ts';
+import { type Task, waitFor } from '#course/base/task.ts';
+import { unpackWorld } from '#course/start/packed-world.ts';
+import { isSameStart, type Start } from '#course/start/start.ts';
+import type { ShellWorld } from '#shell/types.ts';
 import { isParsing, whenParsed } from '../../ui/browser/parsing.ts';
 
 /** A precomputed World that was downloaded as a separate file. A lesson's demo uses this to keep the HTML small. */

@@ -1,4 +1,4 @@
-import { encodePlainRun } from '../../../course/run/saved-run.ts';
+import { encodePlainRun } from '#course/run/saved-run.ts';
 import type { ClusterScene } from './page-scenes.ts';
 
 /**

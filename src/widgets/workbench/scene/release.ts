@@ -1,8 +1,8 @@
 /** The release of Proxmox VE that the reader has chosen for the whole course. */
-import { isSameStart } from '../../../course/start/start.ts';
-import type { PveRelease } from '../../../simulator/os/pve-releases.ts';
-import { migrateRelease } from '../../../simulator/scenarios/release-name.ts';
-import { RELEASE_NAMES } from '../../../simulator/scenarios/releases.ts';
+import { isSameStart } from '#course/start/start.ts';
+import type { PveRelease } from '#simulator/os/pve-releases.ts';
+import { migrateRelease } from '#simulator/scenarios/release-name.ts';
+import { RELEASE_NAMES } from '#simulator/scenarios/releases.ts';
 import { RELEASE_KEY } from '../../ui/browser/storage-keys.ts';
 import { readStorage } from '../../ui/browser/web-storage.ts';
 import { storeOrReport } from '../../ui/frame/unsaved.ts';

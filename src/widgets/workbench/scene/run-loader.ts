@@ -3,14 +3,14 @@
  * inputs. Does not touch the current run.
  */
 
-import type { Task } from '../../../course/base/task.ts';
-import { checkEntries, type ReplayStop, replayRun } from '../../../course/run/replay.ts';
-import type { SavedRun } from '../../../course/run/saved-run.ts';
-import { hasSetup, type Start, scenarioName, toStart } from '../../../course/start/start.ts';
-import type { Simulation } from '../../../simulator/kernel/simulation.ts';
-import type { KernelWorld } from '../../../simulator/kernel/types.ts';
-import { splitRelease } from '../../../simulator/scenarios/releases.ts';
-import { splitSandboxName } from '../../../simulator/scenarios/zfs-sandbox-name.ts';
+import type { Task } from '#course/base/task.ts';
+import { checkEntries, type ReplayStop, replayRun } from '#course/run/replay.ts';
+import type { SavedRun } from '#course/run/saved-run.ts';
+import { hasSetup, type Start, scenarioName, toStart } from '#course/start/start.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
+import type { KernelWorld } from '#simulator/kernel/types.ts';
+import { splitRelease } from '#simulator/scenarios/releases.ts';
+import { splitSandboxName } from '#simulator/scenarios/zfs-sandbox-name.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { type DamagedLink, messageOf, type Notice } from './notice.ts';
 import type { SceneRuntime } from './runtime.ts';

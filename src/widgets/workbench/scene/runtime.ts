@@ -3,11 +3,11 @@
  * for links. Types only.
  */
 
-import type { Task } from '../../../course/base/task.ts';
-import type { encodeRun, readRun } from '../../../course/run/saved-run.ts';
-import type { Start } from '../../../course/start/start.ts';
-import type { Simulation } from '../../../simulator/kernel/simulation.ts';
-import type { Input, KernelWorld } from '../../../simulator/kernel/types.ts';
+import type { Task } from '#course/base/task.ts';
+import type { encodeRun, readRun } from '#course/run/saved-run.ts';
+import type { Start } from '#course/start/start.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
+import type { Input, KernelWorld } from '#simulator/kernel/types.ts';
 import type { ActivityFilter } from './clock-speed.ts';
 import type { ShellWork } from './shell-work.ts';
 

@@ -3,12 +3,12 @@
  * A run consists of a Start (the cluster and its setup) and the inputs applied since.
  */
 import { batch, type ReadonlySignal, signal } from '@preact/signals';
-import { fingerprintOf } from '../../../course/base/fingerprint.ts';
-import { type Task, waitFor } from '../../../course/base/task.ts';
-import type { SavedRun } from '../../../course/run/saved-run.ts';
-import { DEFAULT_SEED, isSameStart, type Start, scenarioName, toStart } from '../../../course/start/start.ts';
-import type { JournalEntry } from '../../../simulator/kernel/simulation.ts';
-import type { KernelWorld } from '../../../simulator/kernel/types.ts';
+import { fingerprintOf } from '#course/base/fingerprint.ts';
+import { type Task, waitFor } from '#course/base/task.ts';
+import type { SavedRun } from '#course/run/saved-run.ts';
+import { DEFAULT_SEED, isSameStart, type Start, scenarioName, toStart } from '#course/start/start.ts';
+import type { JournalEntry } from '#simulator/kernel/simulation.ts';
+import type { KernelWorld } from '#simulator/kernel/types.ts';
 import type { ClockSpeed } from './clock-speed.ts';
 import { followRun, type ShownRun } from './follow-run.ts';
 import { type DamagedLink, leavesWorkOut, messageOf, type Notice } from './notice.ts';

@@ -1,5 +1,5 @@
 /** Adapts a scene so that demo and lab scripts can run against it. */
-import type { ScriptTarget } from '../../../course/script/target.ts';
+import type { ScriptTarget } from '#course/script/target.ts';
 import type { ClusterScene } from './page-scenes.ts';
 
 export function scriptTargetOf(scene: ClusterScene): ScriptTarget {

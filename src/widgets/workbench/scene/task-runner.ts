@@ -1,6 +1,6 @@
 /** Runs one task at a time in slices, so that the page stays responsive. A new task replaces the running one. */
 import { type Signal, signal, untracked } from '@preact/signals';
-import type { Task } from '../../../course/base/task.ts';
+import type { Task } from '#course/base/task.ts';
 
 /** The default duration of a slice. It is unlimited outside a browser, where there is no page to keep responsive. */
 const SLICE_MS = typeof document === 'undefined' ? Number.POSITIVE_INFINITY : 20;

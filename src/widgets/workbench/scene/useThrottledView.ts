@@ -1,7 +1,7 @@
 /** Derives a view from a scene's World, and recomputes it at a throttled rate when the World changes. */
 
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { ShellWorld } from '../../../shell/types.ts';
+import type { ShellWorld } from '#shell/types.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import type { ClusterScene } from './page-scenes.ts';
 import { prerenderedScenes } from './prerendered.ts';

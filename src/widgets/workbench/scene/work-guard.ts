@@ -2,8 +2,8 @@
  * Keeps a scene from discarding the learner's inputs without their consent. Every change that shortens or replaces a
  * run passes through here, so a control needs no question of its own.
  */
-import type { JournalEntry } from '../../../simulator/kernel/simulation.ts';
-import type { Input } from '../../../simulator/kernel/types.ts';
+import type { JournalEntry } from '#simulator/kernel/simulation.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 
 /** Chooses the wording of the question. */
 export type DiscardTopic =

@@ -4,15 +4,15 @@
  * `#terminal?terminal=bench:2.4~6*4000787030016,type:zpool%20create%20tank%20raidz2%20sda…`
  */
 
-import { type Start, scenarioName } from '../../../course/start/start.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { type Start, scenarioName } from '#course/start/start.ts';
+import type { Lang } from '#i18n/language.ts';
 import {
   readZfsSandbox,
   writeZfsSandbox,
   type ZfsSandbox,
   type ZfsSandboxProblem,
   zfsSandboxName,
-} from '../../../simulator/scenarios/zfs-sandbox-name.ts';
+} from '#simulator/scenarios/zfs-sandbox-name.ts';
 import { type Fields, fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { TerminalLink } from '../../ui/frame/TryInTerminal.tsx';

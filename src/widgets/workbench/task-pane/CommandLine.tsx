@@ -1,7 +1,7 @@
 /** Shows a command to type. A click puts it at its host's prompt; `useInsertCommand.ts` handles that. */
 import { TextCursorInput } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
-import { hostFor } from '../../../course/exercise/step-commands.ts';
+import { hostFor } from '#course/exercise/step-commands.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { terminalTexts } from '../terminal/texts.ts';

@@ -1,7 +1,7 @@
 /** A row of on-screen buttons for the terminal keys that a phone's keyboard lacks: Tab, Ctrl-C, up, down and `|`. */
 
-import type { Texts } from '../../../i18n/texts.ts';
-import type { Key } from '../../../shell/lineeditor/key.ts';
+import type { Texts } from '#i18n/texts.ts';
+import type { Key } from '#shell/lineeditor/key.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import type { TerminalText } from './texts.ts';
 

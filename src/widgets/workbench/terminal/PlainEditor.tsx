@@ -1,7 +1,7 @@
 /** Shows the file open in nano as an ordinary text field, for screen readers, phones and users who prefer it. */
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Texts } from '../../../i18n/texts.ts';
-import type { EditorView } from '../../../shell/programs/nano/editor-view.ts';
+import type { Texts } from '#i18n/texts.ts';
+import type { EditorView } from '#shell/programs/nano/editor-view.ts';
 import type { TerminalText } from './texts.ts';
 
 interface Props {

@@ -1,6 +1,6 @@
 /** The terminal as plain, accessible HTML: a log and an input field. Works before anything else has loaded. */
 import { useId, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import type { Texts } from '../../../i18n/texts.ts';
+import type { Texts } from '#i18n/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
 import { InputField } from './InputField.tsx';

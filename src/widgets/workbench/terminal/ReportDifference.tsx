@@ -3,7 +3,7 @@
  * clipboard; nothing is sent.
  */
 import { useId, useState } from 'preact/hooks';
-import type { Texts } from '../../../i18n/texts.ts';
+import type { Texts } from '#i18n/texts.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
@@ -23,7 +23,7 @@ export function ReportDifference({ text, scene, view, link }: Props) {
   const [expected, setExpected] = useState('');
   const report = async () => {
     await scene.wake();
-    const { reportText } = await importWithRetry(() => import('../../../course/run/difference-report.ts'));
+    const { reportText } = await importWithRetry(() => import('#course/run/difference-report.ts'));
     const { run, world } = scene;
     if (!run || !world) return expected;
     const version = world.os[view.host]?.packages['pve-manager'] ?? '';

@@ -1,6 +1,6 @@
 /** Mounts the full (xterm.js) terminal. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Texts } from '../../../i18n/texts.ts';
+import type { Texts } from '#i18n/texts.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import type { OutputOptions } from './line-style.ts';
 import type { ScreenSize } from './output-scroll.ts';

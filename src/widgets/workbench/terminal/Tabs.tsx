@@ -2,7 +2,7 @@
 import { useComputed } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import '../../ui/drawings/tones.css';
-import type { Texts } from '../../../i18n/texts.ts';
+import type { Texts } from '#i18n/texts.ts';
 import { isSelected, useTabStops } from '../../ui/frame/useTabStops.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { HOST_TONES, hostState } from './host-state.ts';

@@ -1,12 +1,12 @@
 /** Tab completion, whose code is downloaded on demand like that of the programs it completes. */
-import type { CompletionResult, completeLine } from '../../../shell/lineeditor/completion.ts';
-import { NotLoaded } from '../../../simulator/kernel/not-loaded.ts';
+import type { CompletionResult, completeLine } from '#shell/lineeditor/completion.ts';
+import { NotLoaded } from '#simulator/kernel/not-loaded.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 
-let completion: typeof import('../../../shell/lineeditor/completion.ts') | undefined;
+let completion: typeof import('#shell/lineeditor/completion.ts') | undefined;
 
 export async function loadCompletion(): Promise<void> {
-  completion ??= await importWithRetry(() => import('../../../shell/lineeditor/completion.ts'));
+  completion ??= await importWithRetry(() => import('#shell/lineeditor/completion.ts'));
 }
 
 /**

@@ -1,5 +1,5 @@
-import type { World } from '../../../simulator/cluster.ts';
-import { type NodeState, nodeSpans } from '../../../simulator/story/node-spans.ts';
+import type { World } from '#simulator/cluster.ts';
+import { type NodeState, nodeSpans } from '#simulator/story/node-spans.ts';
 import type { Tone } from '../../ui/drawings/StatusIcon.tsx';
 
 /** The status colour for each host state. `boots` means booting, and `blocked` means without quorum. */

@@ -1,5 +1,5 @@
 /** Decides which key presses go to the shell and which to the browser. */
-import type { Key } from '../../../shell/lineeditor/key.ts';
+import type { Key } from '#shell/lineeditor/key.ts';
 
 /** Converts a keyboard event to the line editor's `Key`. */
 export function keyOf(event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'altKey'>): Key {

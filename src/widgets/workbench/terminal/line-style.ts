@@ -2,7 +2,7 @@
  * Recognises and colours prompts, commands and highlighted output, for both the plain HTML log and the xterm.js
  * terminal.
  */
-import type { OutputChunk } from '../../../shell/types.ts';
+import type { OutputChunk } from '#shell/types.ts';
 
 /** Which part of the output a terminal shows, and which lines it marks. */
 export interface OutputOptions {

@@ -1,5 +1,5 @@
 /** Computes the incremental terminal output that displays a session's text and the line being typed. */
-import type { OutputChunk } from '../../../shell/types.ts';
+import type { OutputChunk } from '#shell/types.ts';
 import { redraw, type ShownLine } from './edit-line.ts';
 import { colourChunk, colourCommandLine, firstChunk, type OutputOptions } from './line-style.ts';
 import { chunksToDraw, EMPTY_SCREEN, type Screen, writeToScreen } from './screen.ts';

@@ -1,8 +1,8 @@
 /** Builds the `zpool` commands that create a pool from a list of vdevs. */
 
-import { formatVdevSpec } from '../../../simulator/zfs/planner/format.ts';
-import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
-import { replicationRefusals } from '../../../simulator/zfs/vdev/replication-level.ts';
+import { formatVdevSpec } from '#simulator/zfs/planner/format.ts';
+import type { Layout } from '#simulator/zfs/vdev/layout.ts';
+import { replicationRefusals } from '#simulator/zfs/vdev/replication-level.ts';
 
 /** A vdev or a single device of the pool. */
 export interface PoolSetupVdev {

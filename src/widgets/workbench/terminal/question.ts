@@ -1,5 +1,5 @@
 /** Presents a program's output and its question, such as a confirmation or a password prompt, to screen readers. */
-import type { Texts } from '../../../i18n/texts.ts';
+import type { Texts } from '#i18n/texts.ts';
 import { asSentences } from '../../ui/announce/queue.ts';
 import { splitPrompt } from './line-style.ts';
 import { newLines } from './new-lines.ts';

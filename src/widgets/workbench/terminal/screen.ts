@@ -1,5 +1,5 @@
 /** Renders a session's output as plain text, interpreting control characters and a few escape sequences. */
-import type { OutputChunk } from '../../../shell/types.ts';
+import type { OutputChunk } from '#shell/types.ts';
 
 /** The finished lines and the cursor's line (a prompt, a question, or empty). */
 export interface Screen {

@@ -1,6 +1,6 @@
 /** Derives a terminal tab's view of its session from the World, with defaults until that has loaded. */
-import { type EditorView, editorView } from '../../../shell/programs/nano/editor-view.ts';
-import type { OutputChunk, SessionState, ShellWorld } from '../../../shell/types.ts';
+import { type EditorView, editorView } from '#shell/programs/nano/editor-view.ts';
+import type { OutputChunk, SessionState, ShellWorld } from '#shell/types.ts';
 import { firstChunk, type OutputOptions } from './line-style.ts';
 import { chunksToDraw, EMPTY_SCREEN, type Screen, writeToScreen } from './screen.ts';
 

@@ -1,5 +1,5 @@
 /** The status line under a terminal: what it is waiting for, or how the last command ended. */
-import type { Texts } from '../../../i18n/texts.ts';
+import type { Texts } from '#i18n/texts.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import type { SessionView } from './session-view.ts';
 import type { Hint } from './terminal-controller.ts';

@@ -1,14 +1,14 @@
 /** Controls terminal input: the active tab, the line being edited on each host, and completion hints. */
 
 import { batch, type Signal, signal } from '@preact/signals';
-import { searchLabel } from '../../../shell/lineeditor/history.ts';
-import type { Key } from '../../../shell/lineeditor/key.ts';
-import { EMPTY_LINE, type Line, withText } from '../../../shell/lineeditor/line.ts';
-import { findPasteProblem, type PasteProblem } from '../../../shell/lineeditor/paste-problems.ts';
-import { type Effect, pressKey, typeText } from '../../../shell/lineeditor/press-key.ts';
-import { bytesOf, parseTerminalInput } from '../../../shell/lineeditor/typed-keys.ts';
-import type { SessionState } from '../../../shell/types.ts';
-import type { Input } from '../../../simulator/kernel/types.ts';
+import { searchLabel } from '#shell/lineeditor/history.ts';
+import type { Key } from '#shell/lineeditor/key.ts';
+import { EMPTY_LINE, type Line, withText } from '#shell/lineeditor/line.ts';
+import { findPasteProblem, type PasteProblem } from '#shell/lineeditor/paste-problems.ts';
+import { type Effect, pressKey, typeText } from '#shell/lineeditor/press-key.ts';
+import { bytesOf, parseTerminalInput } from '#shell/lineeditor/typed-keys.ts';
+import type { SessionState } from '#shell/types.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import { keepAcrossReload } from '../../ui/frame/across-reload.ts';
 import { observableList } from '../../ui/frame/observable-list.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';

@@ -1,8 +1,8 @@
 /** The terminal's texts. */
 import de from '#content/i18n/terminal.de.json' with { type: 'json' };
 import en from '#content/i18n/terminal.en.json' with { type: 'json' };
-import type { Lang } from '../../../i18n/language.ts';
-import { type Texts, textsFor } from '../../../i18n/texts.ts';
+import type { Lang } from '#i18n/language.ts';
+import { type Texts, textsFor } from '#i18n/texts.ts';
 
 export type TerminalText = keyof typeof de;
 

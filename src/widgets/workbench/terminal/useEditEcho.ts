@@ -1,7 +1,7 @@
 import { computed } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { Texts } from '../../../i18n/texts.ts';
+import type { Texts } from '#i18n/texts.ts';
 import { announceNow, prepareLiveRegion } from '../../ui/announce/announce.ts';
 import { editEcho } from './announce-line.ts';
 import type { TerminalController } from './terminal-controller.ts';

@@ -1,7 +1,7 @@
 /** Announces a session's new output, a program's question and the status line as one text, in both terminals. */
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Texts } from '../../../i18n/texts.ts';
+import type { Texts } from '#i18n/texts.ts';
 import { announce } from '../../ui/announce/announce.ts';
 import { isPerceivable } from '../../ui/announce/announced.ts';
 import { isPasswordFocused } from './PasswordField.tsx';

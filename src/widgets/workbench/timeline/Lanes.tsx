@@ -3,8 +3,8 @@
  * same as text.
  */
 
-import { clockText } from '../../../i18n/duration.ts';
-import type { Texts } from '../../../i18n/texts.ts';
+import { clockText } from '#i18n/duration.ts';
+import type { Texts } from '#i18n/texts.ts';
 import { Chart } from '../../ui/chart/Chart.tsx';
 import { Lane } from '../../ui/chart/Lanes.tsx';
 import { lanesOf, type TimeRange, ticksOf } from './lanes.ts';

@@ -1,7 +1,7 @@
 /** Lists the downtime and data loss that a fault caused for each guest. */
 
-import type { Lang } from '../../../i18n/language.ts';
-import type { Texts } from '../../../i18n/texts.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { Texts } from '#i18n/texts.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import type { ShownOutage, StoryView } from './story-view.ts';
 import type { TimelineText } from './texts.ts';

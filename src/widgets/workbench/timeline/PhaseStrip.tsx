@@ -5,7 +5,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useLang } from '../../ui/frame/lang.ts';
 import '../../ui/drawings/tones.css';
-import { clockText } from '../../../i18n/duration.ts';
+import { clockText } from '#i18n/duration.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { useShownTime } from '../scene/shown-time.ts';
 import { type Phase, phasesOf, positionAt, segmentsOf, timeAt } from './phases.ts';

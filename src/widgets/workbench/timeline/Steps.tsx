@@ -1,5 +1,5 @@
 /** Lists a fault's consequences in order. Each timestamp can rewind the scene to that point. */
-import { clockText } from '../../../i18n/duration.ts';
+import { clockText } from '#i18n/duration.ts';
 import type { ShownStep } from './shown-step.ts';
 import './steps.css';
 

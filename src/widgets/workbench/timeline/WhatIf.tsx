@@ -1,7 +1,7 @@
 /** The what-if comparison: an alternative run, drawn below the current one at the same scale. */
 import { useEffect, useRef } from 'preact/hooks';
-import type { WhatIfChange } from '../../../course/run/what-if.ts';
-import type { Texts } from '../../../i18n/texts.ts';
+import type { WhatIfChange } from '#course/run/what-if.ts';
+import type { Texts } from '#i18n/texts.ts';
 import { Lanes } from './Lanes.tsx';
 import { alignTimeRange, timeRangeOf } from './lanes.ts';
 import { Outages } from './Outages.tsx';

@@ -3,7 +3,7 @@
  * consequences.
  */
 
-import type { Texts } from '../../../i18n/texts.ts';
+import type { Texts } from '#i18n/texts.ts';
 import type { Span } from '../../ui/chart/Lanes.tsx';
 import { HOST_TONES } from '../terminal/host-state.ts';
 import type { ShownOutage, StoryView } from './story-view.ts';

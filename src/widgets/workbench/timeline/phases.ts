@@ -1,6 +1,6 @@
 /** Divides a run into the phases that the timeline strip shows, and maps between time and position on it. */
-import type { OperationKind } from '../../../simulator/story/operations.ts';
-import type { StepKind } from '../../../simulator/story/step.ts';
+import type { OperationKind } from '#simulator/story/operations.ts';
+import type { StepKind } from '#simulator/story/step.ts';
 import type { Tone } from '../../ui/drawings/StatusIcon.tsx';
 
 /**

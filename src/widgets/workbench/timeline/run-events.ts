@@ -2,11 +2,11 @@
  * Builds the timeline's event list: administrative operations, such as creating a pool, merged with faults and their
  * consequences.
  */
-import { succeededLine, typedLine } from '../../../shell/typed-line.ts';
-import type { ShellWorld } from '../../../shell/types.ts';
-import type { StoryFormatOptions } from '../../../simulator/story/format.ts';
-import { type Operation, operationsOf } from '../../../simulator/story/operations.ts';
-import { poolOperationsOf } from '../../../simulator/story/pool-operations.ts';
+import { succeededLine, typedLine } from '#shell/typed-line.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { StoryFormatOptions } from '#simulator/story/format.ts';
+import { type Operation, operationsOf } from '#simulator/story/operations.ts';
+import { poolOperationsOf } from '#simulator/story/pool-operations.ts';
 import type { ShownStep } from './shown-step.ts';
 import { timelineTexts } from './texts.ts';
 

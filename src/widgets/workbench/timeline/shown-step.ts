@@ -1,7 +1,7 @@
 /** One event in a fault's chain of consequences, described in the reader's language. */
 
-import { type StoryFormatOptions, stepText, waitText } from '../../../simulator/story/format.ts';
-import type { StoryStep } from '../../../simulator/story/step.ts';
+import { type StoryFormatOptions, stepText, waitText } from '#simulator/story/format.ts';
+import type { StoryStep } from '#simulator/story/step.ts';
 import type { PhaseStart } from './phases.ts';
 
 export interface ShownStep extends PhaseStart {

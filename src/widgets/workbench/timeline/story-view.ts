@@ -3,19 +3,19 @@
  * (steps) that follow from it. Loaded lazily with the simulator.
  */
 
-import { clockText, spanText } from '../../../i18n/duration.ts';
-import type { Lang } from '../../../i18n/language.ts';
-import { typedLine } from '../../../shell/typed-line.ts';
-import type { ShellWorld } from '../../../shell/types.ts';
-import { lostRecords } from '../../../simulator/guests/heartbeat.ts';
-import { clockSpanMs } from '../../../simulator/os/wall-clock.ts';
-import type { StoryFormatOptions } from '../../../simulator/story/format.ts';
-import { linkNetwork } from '../../../simulator/story/link-network.ts';
-import { type NodeSpan, nodeSpans } from '../../../simulator/story/node-spans.ts';
-import { guestLabel, type Outage, outagesOf } from '../../../simulator/story/outages.ts';
-import { isPlanned } from '../../../simulator/story/planned-outage.ts';
-import type { StepKind, StoryStep } from '../../../simulator/story/step.ts';
-import { type Story, splitIntoStories, storiesOf } from '../../../simulator/story/stories.ts';
+import { clockText, spanText } from '#i18n/duration.ts';
+import type { Lang } from '#i18n/language.ts';
+import { typedLine } from '#shell/typed-line.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { lostRecords } from '#simulator/guests/heartbeat.ts';
+import { clockSpanMs } from '#simulator/os/wall-clock.ts';
+import type { StoryFormatOptions } from '#simulator/story/format.ts';
+import { linkNetwork } from '#simulator/story/link-network.ts';
+import { type NodeSpan, nodeSpans } from '#simulator/story/node-spans.ts';
+import { guestLabel, type Outage, outagesOf } from '#simulator/story/outages.ts';
+import { isPlanned } from '#simulator/story/planned-outage.ts';
+import type { StepKind, StoryStep } from '#simulator/story/step.ts';
+import { type Story, splitIntoStories, storiesOf } from '#simulator/story/stories.ts';
 import { type Phase, phasesOf } from './phases.ts';
 import { runEvents } from './run-events.ts';
 import { describeStoryStep, type ShownStep } from './shown-step.ts';

@@ -1,6 +1,6 @@
 /** Provides the story of a scene's last fault: the fault and its consequences. */
 import { useRef } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { useThrottledView } from '../scene/useThrottledView.ts';

@@ -1,7 +1,7 @@
 /** Manages a what-if run: a copy of the simulation with one change, whose timeline is shown beside the real one. */
 
 import { useState } from 'preact/hooks';
-import type { WhatIfChange } from '../../../course/run/what-if.ts';
+import type { WhatIfChange } from '#course/run/what-if.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';

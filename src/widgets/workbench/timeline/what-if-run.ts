@@ -2,14 +2,14 @@
  * A what-if run is a second run for comparison, which follows the scene's clock. Loaded lazily with the simulator.
  */
 
-import type { Task } from '../../../course/base/task.ts';
-import { replayRun } from '../../../course/run/replay.ts';
-import type { SavedRun } from '../../../course/run/saved-run.ts';
-import { changeRun, hasPowerCut, LATER_MS, type WhatIfChange } from '../../../course/run/what-if.ts';
-import { toStart } from '../../../course/start/start.ts';
-import type { ShellWorld } from '../../../shell/types.ts';
-import type { Simulation } from '../../../simulator/kernel/simulation.ts';
-import { qnetdView } from '../../../simulator/quorum/views.ts';
+import type { Task } from '#course/base/task.ts';
+import { replayRun } from '#course/run/replay.ts';
+import type { SavedRun } from '#course/run/saved-run.ts';
+import { changeRun, hasPowerCut, LATER_MS, type WhatIfChange } from '#course/run/what-if.ts';
+import { toStart } from '#course/start/start.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
+import { qnetdView } from '#simulator/quorum/views.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { buildCluster } from '../scene/cluster-scene.ts';
 import { TaskRunner } from '../scene/task-runner.ts';
@@ -60,7 +60,7 @@ export async function createWhatIfRun(
 ): Promise<WhatIfRun> {
   // Load all shell programs first: the what-if run may need some that the scene did not, and `worldAt` cannot wait for a
   // download.
-  await importWithRetry(() => import('../../../shell/programs/index.ts'));
+  await importWithRetry(() => import('#shell/programs/index.ts'));
   const task = replayWhatIfRun(difference ? changeRun(run, faultMs, difference) : run, difference);
   return new Promise((resolve, reject) => new TaskRunner().run(task, resolve).catch(reject));
 }

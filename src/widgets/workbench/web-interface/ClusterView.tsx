@@ -1,7 +1,7 @@
 /** A lesson widget that shows the simulated Proxmox VE web interface without the rest of the workbench. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
-import { type TreeView, withTab } from '../../../course/web-interface/browser.ts';
+import { type TreeView, withTab } from '#course/web-interface/browser.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { initialPart } from '../../ui/frame/saved-part.ts';

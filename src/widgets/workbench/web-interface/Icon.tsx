@@ -5,7 +5,7 @@
 import type { IconNode, LucideIcon } from 'lucide-preact';
 import { h, type VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { memoize } from '../../../simulator/kernel/memoize.ts';
+import { memoize } from '#simulator/kernel/memoize.ts';
 import type { Mark } from './marks.ts';
 
 /**

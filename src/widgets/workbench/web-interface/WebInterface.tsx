@@ -2,10 +2,10 @@
 import { batch } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import { type TreeView, tabOf, withTab } from '../../../course/web-interface/browser.ts';
-import { makeGesture } from '../../../course/web-interface/make-gesture.ts';
-import { isWebInterfaceUp } from '../../../course/web-interface/press.ts';
-import { latestRequest, requestError } from '../../../shell/requests.ts';
+import { type TreeView, tabOf, withTab } from '#course/web-interface/browser.ts';
+import { makeGesture } from '#course/web-interface/make-gesture.ts';
+import { isWebInterfaceUp } from '#course/web-interface/press.ts';
+import { latestRequest, requestError } from '#shell/requests.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { useIsShown } from '../../ui/frame/useIsShown.ts';

@@ -1,6 +1,6 @@
-import { type Context, isEnabled } from '../../../course/web-interface/action.ts';
-import type { Gesture } from '../../../course/web-interface/browser.ts';
-import type { Label } from '../../../course/web-interface/labels.ts';
+import { type Context, isEnabled } from '#course/web-interface/action.ts';
+import type { Gesture } from '#course/web-interface/browser.ts';
+import type { Label } from '#course/web-interface/labels.ts';
 import type { Tool } from './panel.ts';
 
 /** The view model of a toolbar or menu button. */

@@ -1,5 +1,5 @@
-import type { ClickTarget } from '../../../course/web-interface/make-gesture.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import type { ClickTarget } from '#course/web-interface/make-gesture.ts';
+import type { Lang } from '#i18n/language.ts';
 import { browserOf } from '../browser.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { clusterViewTexts } from './texts.ts';

@@ -1,7 +1,7 @@
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
-import type { Gesture, TreeView } from '../../../course/web-interface/browser.ts';
-import type { LabelText } from '../../../course/web-interface/labels.ts';
+import type { Gesture, TreeView } from '#course/web-interface/browser.ts';
+import type { LabelText } from '#course/web-interface/labels.ts';
 
 /** The context shared by all controls of the web interface. */
 export interface Controls {

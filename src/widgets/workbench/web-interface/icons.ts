@@ -46,8 +46,8 @@ import {
   User,
   X,
 } from 'lucide-preact';
-import type { Label, LabelText } from '../../../course/web-interface/labels.ts';
-import type { PageId } from '../../../course/web-interface/menus.ts';
+import type { Label, LabelText } from '#course/web-interface/labels.ts';
+import type { PageId } from '#course/web-interface/menus.ts';
 import type { ItemKind } from './tree/item.ts';
 
 export const ITEM_ICONS: Readonly<Record<ItemKind, LucideIcon>> = {

@@ -1,7 +1,7 @@
 /** The building blocks of the web interface's pages: tables, tiles, logs, messages and toolbar buttons. */
-import type { Action, Context } from '../../../course/web-interface/action.ts';
-import type { Label } from '../../../course/web-interface/labels.ts';
-import type { PageId, ResourceKind } from '../../../course/web-interface/menus.ts';
+import type { Action, Context } from '#course/web-interface/action.ts';
+import type { Label } from '#course/web-interface/labels.ts';
+import type { PageId, ResourceKind } from '#course/web-interface/menus.ts';
 import type { Mark } from './marks.ts';
 
 /** A button shown only to match the real interface. It is marked as not simulated. */

@@ -1,7 +1,7 @@
 /** Builds a task's description as Proxmox VE does: `VM 100 - Start`. */
-import { isAtLeast, type Viewer } from '../../../course/web-interface/action.ts';
-import type { Label } from '../../../course/web-interface/labels.ts';
-import type { TaskRow } from '../../../shell/api/tasks.ts';
+import { isAtLeast, type Viewer } from '#course/web-interface/action.ts';
+import type { Label } from '#course/web-interface/labels.ts';
+import type { TaskRow } from '#shell/api/tasks.ts';
 
 /**
  * Labels for the subject in a task type. Most types combine a key from here with a key of `VERBS`, in either order,

@@ -1,11 +1,11 @@
 /** Builds the content of the task list, the cluster log and the task viewer. */
-import type { Viewer } from '../../../course/web-interface/action.ts';
-import { proxyFailure } from '../../../shell/api/proxy.ts';
-import { clusterTasks, type TaskRow, tasksOfNode } from '../../../shell/api/tasks.ts';
-import type { ShellWorld } from '../../../shell/types.ts';
-import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
-import { runningPmxcfs } from '../../../simulator/pmxcfs/cluster-status.ts';
-import { parseUpid, taskLogPath } from '../../../simulator/tasks/upid.ts';
+import type { Viewer } from '#course/web-interface/action.ts';
+import { proxyFailure } from '#shell/api/proxy.ts';
+import { clusterTasks, type TaskRow, tasksOfNode } from '#shell/api/tasks.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { epochSecondsOf } from '#simulator/os/wall-clock.ts';
+import { runningPmxcfs } from '#simulator/pmxcfs/cluster-status.ts';
+import { parseUpid, taskLogPath } from '#simulator/tasks/upid.ts';
 import { factsTable, type Part, type Table, type Value } from './panel.ts';
 import { taskDescription } from './task-description.ts';
 import { timestampText } from './viewer.ts';

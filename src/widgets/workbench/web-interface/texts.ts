@@ -15,9 +15,9 @@ import menusDe from '#content/i18n/proxmox-ve-menus.de.json' with { type: 'json'
 import menusEn from '#content/i18n/proxmox-ve-menus.en.json' with { type: 'json' };
 import storageDe from '#content/i18n/proxmox-ve-storage.de.json' with { type: 'json' };
 import storageEn from '#content/i18n/proxmox-ve-storage.en.json' with { type: 'json' };
-import type { LabelText } from '../../../course/web-interface/labels.ts';
-import type { Lang } from '../../../i18n/language.ts';
-import { textsFor } from '../../../i18n/texts.ts';
+import type { LabelText } from '#course/web-interface/labels.ts';
+import type { Lang } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 
 const area = {
   de: { ...de, ...labelsDe, ...cephDe, ...clusterDe, ...guestsDe, ...haDe, ...menusDe, ...storageDe },

@@ -1,6 +1,6 @@
 import { computed } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
-import { latestRequest } from '../../../shell/requests.ts';
+import { latestRequest } from '#shell/requests.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { pageDownloads } from './panels/on-demand.ts';
 

@@ -1,8 +1,8 @@
 /** Formats values as the Proxmox VE web interface does. */
 
-import { fractionText } from '../../../shell/pve-cli/renderers.ts';
-import { clockDuration } from '../../../simulator/migration/texts.ts';
-import { bytesText } from '../../../simulator/os/format.ts';
+import { fractionText } from '#shell/pve-cli/renderers.ts';
+import { clockDuration } from '#simulator/migration/texts.ts';
+import { bytesText } from '#simulator/os/format.ts';
 import type { Cell, Value } from './panel.ts';
 import type { ClusterViewTexts } from './texts.ts';
 

@@ -1,18 +1,12 @@
 /** Builds the view model of one node's web interface, as plain data. */
-import { type Context, contextOf, isAtLeast, type Viewer } from '../../../course/web-interface/action.ts';
-import type { NodeTab, TreeView } from '../../../course/web-interface/browser.ts';
-import {
-  DATACENTER,
-  kindOf,
-  MENUS,
-  type MenuEntry,
-  type PageId,
-} from '../../../course/web-interface/menus.ts';
-import { clusterStatus } from '../../../shell/api/cluster-status.ts';
-import { proxyFailure } from '../../../shell/api/proxy.ts';
-import { clusterResources, type ResourceRow } from '../../../shell/api/resources.ts';
-import { versionInfo } from '../../../shell/api/version.ts';
-import { splitList } from '../../../simulator/settings/values.ts';
+import { type Context, contextOf, isAtLeast, type Viewer } from '#course/web-interface/action.ts';
+import type { NodeTab, TreeView } from '#course/web-interface/browser.ts';
+import { DATACENTER, kindOf, MENUS, type MenuEntry, type PageId } from '#course/web-interface/menus.ts';
+import { clusterStatus } from '#shell/api/cluster-status.ts';
+import { proxyFailure } from '#shell/api/proxy.ts';
+import { clusterResources, type ResourceRow } from '#shell/api/resources.ts';
+import { versionInfo } from '#shell/api/version.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import { type Button, buttonOf } from './buttons.ts';
 import type { Part, WindowContent } from './panel.ts';
 import { AREAS } from './panels/index.ts';

@@ -1,5 +1,5 @@
-import type { Viewer } from '../../../course/web-interface/action.ts';
-import { logStamp, timezoneOf, toWallTime } from '../../../simulator/os/wall-clock.ts';
+import type { Viewer } from '#course/web-interface/action.ts';
+import { logStamp, timezoneOf, toWallTime } from '#simulator/os/wall-clock.ts';
 
 export type { Viewer };
 

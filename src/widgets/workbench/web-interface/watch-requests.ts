@@ -1,8 +1,8 @@
 import { effect, untracked } from '@preact/signals';
-import { withTab } from '../../../course/web-interface/browser.ts';
-import type { LabelText } from '../../../course/web-interface/labels.ts';
-import { withResponses } from '../../../course/web-interface/press.ts';
-import { findRequest } from '../../../shell/requests.ts';
+import { withTab } from '#course/web-interface/browser.ts';
+import type { LabelText } from '#course/web-interface/labels.ts';
+import { withResponses } from '#course/web-interface/press.ts';
+import { findRequest } from '#shell/requests.ts';
 import { browserOf } from '../browser.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 

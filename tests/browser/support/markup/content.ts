@@ -1,7 +1,7 @@
 /** Rules for what a page loads and says. */
 import { createHash } from 'node:crypto';
 import type { HTMLElement } from 'node-html-parser';
-import { EXAMPLE_NAME } from '../../../../src/course/how-to/names.ts';
+import { EXAMPLE_NAME } from '#course/how-to/names.ts';
 import { ancestorOf, eachElement, type ParsedPage } from './page.ts';
 
 const LOADING_ATTRIBUTES = ['src', 'srcset', 'poster', 'data', 'action', 'component-url', 'renderer-url'];

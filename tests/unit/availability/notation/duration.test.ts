@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { formatDuration, formatHours, readDuration } from '../../../../src/availability/notation/duration.ts';
-import { durationIn, hoursOf, timeUnits } from '../../../../src/availability/notation/time-unit.ts';
-import type { Lang } from '../../../../src/i18n/language.ts';
+import { formatDuration, formatHours, readDuration } from '#availability/notation/duration.ts';
+import { durationIn, hoursOf, timeUnits } from '#availability/notation/time-unit.ts';
+import type { Lang } from '#i18n/language.ts';
 
 const lang = fc.constantFrom<Lang>('de', 'en');
 const unit = fc.constantFrom(...timeUnits);

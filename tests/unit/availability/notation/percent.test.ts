@@ -5,9 +5,9 @@ import {
   formatPercent,
   formatPercentExactly,
   readPercent,
-} from '../../../../src/availability/notation/percent.ts';
-import { fromAvailability } from '../../../../src/availability/step.ts';
-import type { Lang } from '../../../../src/i18n/language.ts';
+} from '#availability/notation/percent.ts';
+import { fromAvailability } from '#availability/step.ts';
+import type { Lang } from '#i18n/language.ts';
 
 const lang = fc.constantFrom<Lang>('de', 'en');
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readQuantity } from '../../../../src/availability/notation/quantity.ts';
+import { readQuantity } from '#availability/notation/quantity.ts';
 
 it.each([
   ['8 ', 'h', 8],

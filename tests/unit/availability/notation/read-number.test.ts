@@ -1,13 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  exact,
-  formatNumber,
-  significant,
-  upToDecimals,
-} from '../../../../src/availability/notation/format-number.ts';
-import { readNumber } from '../../../../src/availability/notation/read-number.ts';
-import type { Lang } from '../../../../src/i18n/language.ts';
+import { exact, formatNumber, significant, upToDecimals } from '#availability/notation/format-number.ts';
+import { readNumber } from '#availability/notation/read-number.ts';
+import type { Lang } from '#i18n/language.ts';
 
 const lang = fc.constantFrom<Lang>('de', 'en');
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { assert, expect, it } from 'vitest';
-import { periodHours } from '../../../../src/availability/downtime.ts';
-import { readServiceHours } from '../../../../src/availability/notation/service-hours.ts';
+import { periodHours } from '#availability/downtime.ts';
+import { readServiceHours } from '#availability/notation/service-hours.ts';
 
 it.each([
   ['Mo-Fr 8-18', 50, 5],

@@ -1,7 +1,7 @@
 /** The scan recognises dangerous instructions in prose, and accepts them only where a script does the same. */
 import { describe, expect, it } from 'vitest';
-import { actionsIn, playsAction } from '../../../../tools/content/dangerous-actions.ts';
-import { parsePage, readPage } from '../../../../tools/content/lesson-page.ts';
+import { actionsIn, playsAction } from '#tools/content/dangerous-actions.ts';
+import { parsePage, readPage } from '#tools/content/lesson-page.ts';
 import { inPage } from './places.ts';
 import { nameOf, unlisted } from './played.ts';
 

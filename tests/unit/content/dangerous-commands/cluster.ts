@@ -1,9 +1,9 @@
 /** A cluster with running HA guests, on which a reader types commands. */
 import { expect } from 'vitest';
-import { runSync } from '../../../../src/course/base/task.ts';
-import { openCluster } from '../../../../src/course/how-to/clusters.ts';
-import { playLine } from '../../../../src/course/script/play.ts';
-import { playSetup } from '../../../../src/course/start/setup.ts';
+import { runSync } from '#course/base/task.ts';
+import { openCluster } from '#course/how-to/clusters.ts';
+import { playLine } from '#course/script/play.ts';
+import { playSetup } from '#course/start/setup.ts';
 import { paste, watchHarms } from '../../course/models/pasted/cluster.ts';
 import { play } from '../../shell/damage/play.ts';
 

@@ -1,11 +1,5 @@
 /** Reads the procedures of the error page as a reader does. */
-import {
-  elementsOf,
-  isComponent,
-  parsePage,
-  readPage,
-  textOf,
-} from '../../../../tools/content/lesson-page.ts';
+import { elementsOf, isComponent, parsePage, readPage, textOf } from '#tools/content/lesson-page.ts';
 
 export const pageIn = (lang) => readPage(lang, 'how-to/error-messages').tree;
 export const entry = (lang, id) =>

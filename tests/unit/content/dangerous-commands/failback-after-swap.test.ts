@@ -1,7 +1,7 @@
 /** Plays the last of the six points for switching a node off, on a cluster whose rule prefers that node. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { pageFile } from '../../../../src/site/how-to/files.ts';
+import { pageFile } from '#site/how-to/files.ts';
 import { play } from '../../shell/damage/play.ts';
 import { GUESTS, HaCluster } from './cluster.ts';
 

@@ -1,7 +1,7 @@
 /** Follows the error page's procedures that delete a guest, on clusters with running HA guests. */
 import { describe, expect, it } from 'vitest';
-import { LANGUAGES } from '../../../../src/i18n/language.ts';
-import { dangerousIn } from '../../../../tools/content/dangerous-commands.ts';
+import { LANGUAGES } from '#i18n/language.ts';
+import { dangerousIn } from '#tools/content/dangerous-commands.ts';
 import { GUESTS, HaCluster } from './cluster.ts';
 import { cuesIn, deleteJobs, entry, markdown } from './error-page.ts';
 

@@ -1,10 +1,10 @@
 /** Keeps the list of dangerous commands complete: each one on the site, also in words, is played or listed with a reason. */
 import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { LANGUAGES } from '../../../../src/i18n/language.ts';
-import { isAction, playsAction } from '../../../../tools/content/dangerous-actions.ts';
-import { dangerousIn, dangerousInProse, kindOf } from '../../../../tools/content/dangerous-commands.ts';
-import { parsePage, readPage } from '../../../../tools/content/lesson-page.ts';
+import { LANGUAGES } from '#i18n/language.ts';
+import { isAction, playsAction } from '#tools/content/dangerous-actions.ts';
+import { dangerousIn, dangerousInProse, kindOf } from '#tools/content/dangerous-commands.ts';
+import { parsePage, readPage } from '#tools/content/lesson-page.ts';
 import { findDangerousCommands, inPage, LIST } from './places.ts';
 import { covers, listed, nameOf, unlisted, unplayed } from './played.ts';
 import { playedByMatrix } from './sections.ts';

@@ -2,12 +2,12 @@
 import { globSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { parse } from 'yaml';
-import { actionsOf } from '../../../../src/course/how-to/guide.ts';
-import { allInstructions } from '../../../../src/course/how-to/outline.ts';
-import { LANGUAGES } from '../../../../src/i18n/language.ts';
-import { loadGuide } from '../../../../src/site/how-to/files.ts';
-import { actionsIn } from '../../../../tools/content/dangerous-actions.ts';
-import { dangerousIn, dangerousInProse, kindOf } from '../../../../tools/content/dangerous-commands.ts';
+import { actionsOf } from '#course/how-to/guide.ts';
+import { allInstructions } from '#course/how-to/outline.ts';
+import { LANGUAGES } from '#i18n/language.ts';
+import { loadGuide } from '#site/how-to/files.ts';
+import { actionsIn } from '#tools/content/dangerous-actions.ts';
+import { dangerousIn, dangerousInProse, kindOf } from '#tools/content/dangerous-commands.ts';
 import {
   elementsOf,
   literalsIn,
@@ -15,7 +15,7 @@ import {
   readPage,
   slugsOf,
   stringsIn,
-} from '../../../../tools/content/lesson-page.ts';
+} from '#tools/content/lesson-page.ts';
 import { actionsInPage, GUIDES } from './sections.ts';
 
 const read = (path) => readFileSync(path, 'utf8');

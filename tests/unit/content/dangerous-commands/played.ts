@@ -1,7 +1,7 @@
 /** Decides whether a dangerous command or instruction is played, and whether the list has it. */
 import { existsSync, readFileSync } from 'node:fs';
-import { isAction, playsAction } from '../../../../tools/content/dangerous-actions.ts';
-import { kindOf } from '../../../../tools/content/dangerous-commands.ts';
+import { isAction, playsAction } from '#tools/content/dangerous-actions.ts';
+import { kindOf } from '#tools/content/dangerous-commands.ts';
 import { CASES } from './cases.ts';
 import { LIST } from './places.ts';
 import { guideAt, playedByMatrix } from './sections.ts';

@@ -1,11 +1,11 @@
 /** Follows the error page's procedures that take a node out of its cluster, and then plays the day after. */
 import { describe, expect, it } from 'vitest';
-import { LANGUAGES } from '../../../../src/i18n/language.ts';
-import { specOf } from '../../../../src/shell/on-demand.ts';
-import { runContext } from '../../../../src/site/how-to/files.ts';
-import { actionsIn } from '../../../../tools/content/dangerous-actions.ts';
-import { nodesOf, textOf } from '../../../../tools/content/lesson-page.ts';
-import { dayAfter } from '../../../../tools/exercise/day-after.ts';
+import { LANGUAGES } from '#i18n/language.ts';
+import { specOf } from '#shell/on-demand.ts';
+import { runContext } from '#site/how-to/files.ts';
+import { actionsIn } from '#tools/content/dangerous-actions.ts';
+import { nodesOf, textOf } from '#tools/content/lesson-page.ts';
+import { dayAfter } from '#tools/exercise/day-after.ts';
 import { play } from '../../shell/damage/play.ts';
 import { GUESTS, HaCluster } from './cluster.ts';
 import { cuesIn, deleteJobs, entry, markdown, pageIn } from './error-page.ts';

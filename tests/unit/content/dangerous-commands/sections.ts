@@ -1,13 +1,13 @@
 /** Finds the dangerous instructions in a page's prose, each with the scripts that the page plays beside it. */
 import { globSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { actionsOf } from '../../../../src/course/how-to/guide.ts';
-import { allInstructions } from '../../../../src/course/how-to/outline.ts';
-import { memoize } from '../../../../src/simulator/kernel/memoize.ts';
-import { loadGuide } from '../../../../src/site/how-to/files.ts';
-import { attribute, childrenOf, componentOf } from '../../../../src/site/how-to/mdx-nodes.ts';
-import { actionsIn } from '../../../../tools/content/dangerous-actions.ts';
-import { literalsIn, nodesOf, textOf } from '../../../../tools/content/lesson-page.ts';
+import { actionsOf } from '#course/how-to/guide.ts';
+import { allInstructions } from '#course/how-to/outline.ts';
+import { memoize } from '#simulator/kernel/memoize.ts';
+import { loadGuide } from '#site/how-to/files.ts';
+import { attribute, childrenOf, componentOf } from '#site/how-to/mdx-nodes.ts';
+import { actionsIn } from '#tools/content/dangerous-actions.ts';
+import { literalsIn, nodesOf, textOf } from '#tools/content/lesson-page.ts';
 
 export const GUIDES = globSync('*/exercise.yaml', { cwd: 'labs/how-to' }).map(dirname);
 

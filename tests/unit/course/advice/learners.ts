@@ -1,23 +1,18 @@
 /** Builds learner records for the real course, as its pages would write them. */
 
-import { evidenceOf } from '../../../../src/course/advice/evidence.ts';
-import { type ModuleLevel, moduleLevel } from '../../../../src/course/advice/levels.ts';
-import {
-  DONT_KNOW,
-  drawPlacement,
-  gradePlacement,
-  withPlacementAnswer,
-} from '../../../../src/course/advice/placement.ts';
-import { NO_HELP } from '../../../../src/course/progress/help.ts';
-import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
-import { byKey } from '../../../../src/course/quiz/local-bank.ts';
-import type { LocalQuestion } from '../../../../src/course/quiz/local-question.ts';
-import { rightAnswer } from '../../../../src/course/quiz/right-answer.ts';
-import { startRound } from '../../../../src/course/quiz/round.ts';
-import { COURSE, PLACEMENT_QUESTIONS } from '../../../../src/site/course/course-map.ts';
-import { courseOutline } from '../../../../src/site/course/progress-outline.ts';
-import { localBank } from '../../../../src/site/quizzes/bank.ts';
-import { placementModules } from '../../../../src/site/quizzes/placement.ts';
+import { evidenceOf } from '#course/advice/evidence.ts';
+import { type ModuleLevel, moduleLevel } from '#course/advice/levels.ts';
+import { DONT_KNOW, drawPlacement, gradePlacement, withPlacementAnswer } from '#course/advice/placement.ts';
+import { NO_HELP } from '#course/progress/help.ts';
+import { EMPTY_PROGRESS, withEntry } from '#course/progress/saved-progress.ts';
+import { byKey } from '#course/quiz/local-bank.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
+import { rightAnswer } from '#course/quiz/right-answer.ts';
+import { startRound } from '#course/quiz/round.ts';
+import { COURSE, PLACEMENT_QUESTIONS } from '#site/course/course-map.ts';
+import { courseOutline } from '#site/course/progress-outline.ts';
+import { localBank } from '#site/quizzes/bank.ts';
+import { placementModules } from '#site/quizzes/placement.ts';
 
 export const course = await courseOutline('en', () => true);
 export const bank = localBank('en');

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { drawExam } from '../../../../src/course/exam/draw.ts';
-import { TASKS } from '../../../../src/course/exam/tasks.ts';
-import { startRound } from '../../../../src/course/quiz/round.ts';
-import { toSavedRound } from '../../../../src/course/quiz/saved-round.ts';
-import { COURSE } from '../../../../src/site/course/course-map.ts';
+import { drawExam } from '#course/exam/draw.ts';
+import { TASKS } from '#course/exam/tasks.ts';
+import { startRound } from '#course/quiz/round.ts';
+import { toSavedRound } from '#course/quiz/saved-round.ts';
+import { COURSE } from '#site/course/course-map.ts';
 import {
   assess,
   bank,

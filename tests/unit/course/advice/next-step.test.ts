@@ -1,16 +1,12 @@
 import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { finishedStops, stopOf } from '../../../../src/course/progress/learning-path.ts';
-import { nextStep } from '../../../../src/course/progress/next-step.ts';
-import { EMPTY_PROGRESS } from '../../../../src/course/progress/saved-progress.ts';
-import { summarize, withSummary } from '../../../../src/course/progress/summary.ts';
-import { SHORT_COURSE_LESSONS } from '../../../../src/site/course/course-map.ts';
-import {
-  linkAfterActivity,
-  nextLink,
-  pathInPackage,
-} from '../../../../src/widgets/study/progress/next-link.ts';
-import { pagePath } from '../../../../src/widgets/ui/frame/page-path.ts';
+import { finishedStops, stopOf } from '#course/progress/learning-path.ts';
+import { nextStep } from '#course/progress/next-step.ts';
+import { EMPTY_PROGRESS } from '#course/progress/saved-progress.ts';
+import { summarize, withSummary } from '#course/progress/summary.ts';
+import { SHORT_COURSE_LESSONS } from '#site/course/course-map.ts';
+import { linkAfterActivity, nextLink, pathInPackage } from '#widgets/study/progress/next-link.ts';
+import { pagePath } from '#widgets/ui/frame/page-path.ts';
 import {
   answerCorrectly,
   course,

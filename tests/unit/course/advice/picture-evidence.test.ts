@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { evidenceOf } from '../../../../src/course/advice/evidence.ts';
-import { pictureEntries } from '../../../../src/site/quizzes/pictures.ts';
+import { evidenceOf } from '#course/advice/evidence.ts';
+import { pictureEntries } from '#site/quizzes/pictures.ts';
 import { course, quiz, recordOf, score } from './learners.ts';
 
 const [{ id, lesson }] = pictureEntries('en');

@@ -1,10 +1,10 @@
 /** Guessing rarely skips a module in the placement test. */
 import { describe, expect, it } from 'vitest';
-import { DONT_KNOW } from '../../../../src/course/advice/placement.ts';
-import { shownOrder, shuffledIndexes } from '../../../../src/course/quiz/shuffle.ts';
-import { LANGUAGES } from '../../../../src/i18n/language.ts';
-import { textSeed } from '../../../../src/simulator/kernel/random.ts';
-import { localBank } from '../../../../src/site/quizzes/bank.ts';
+import { DONT_KNOW } from '#course/advice/placement.ts';
+import { shownOrder, shuffledIndexes } from '#course/quiz/shuffle.ts';
+import { LANGUAGES } from '#i18n/language.ts';
+import { textSeed } from '#simulator/kernel/random.ts';
+import { localBank } from '#site/quizzes/bank.ts';
 import { testSeeds } from '../../../seed.ts';
 import { moduleOf, takePlacement } from './learners.ts';
 

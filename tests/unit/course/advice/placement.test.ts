@@ -5,15 +5,15 @@ import {
   gradePlacement,
   isGuessed,
   RIGHT_NEEDED,
-} from '../../../../src/course/advice/placement.ts';
-import { hasReadAll } from '../../../../src/course/progress/standing.ts';
-import { summarize } from '../../../../src/course/progress/summary.ts';
-import { idOfKey } from '../../../../src/course/quiz/key.ts';
-import { startRound } from '../../../../src/course/quiz/round.ts';
-import { parseRound } from '../../../../src/course/quiz/saved-round.ts';
-import { textSeed } from '../../../../src/simulator/kernel/random.ts';
-import { COURSE, LESSONS, PLACEMENT_QUESTIONS } from '../../../../src/site/course/course-map.ts';
-import { placementModules } from '../../../../src/site/quizzes/placement.ts';
+} from '#course/advice/placement.ts';
+import { hasReadAll } from '#course/progress/standing.ts';
+import { summarize } from '#course/progress/summary.ts';
+import { idOfKey } from '#course/quiz/key.ts';
+import { startRound } from '#course/quiz/round.ts';
+import { parseRound } from '#course/quiz/saved-round.ts';
+import { textSeed } from '#simulator/kernel/random.ts';
+import { COURSE, LESSONS, PLACEMENT_QUESTIONS } from '#site/course/course-map.ts';
+import { placementModules } from '#site/quizzes/placement.ts';
 import { testSeeds } from '../../../seed.ts';
 import {
   answerCorrectly,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { lessonsToRepeat, moduleLevel } from '../../../../src/course/advice/levels.ts';
-import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { lessonsToRepeat, moduleLevel } from '#course/advice/levels.ts';
+import { EMPTY_PROGRESS, withEntry } from '#course/progress/saved-progress.ts';
 
 const MODULE = { slug: 'raid', lessons: ['L4.1', 'L4.2'].map((id) => ({ id, labs: [] })) };
 const READ = withEntry(EMPTY_PROGRESS, 'lessons', 'L4.1', true, 1);

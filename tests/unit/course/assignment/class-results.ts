@@ -1,7 +1,7 @@
 /** Small assignments, hand-ins and results for the tests of the results page. */
-import { type Assignment, assignmentId } from '../../../../src/course/assignment/assignment.ts';
-import type { HandIn } from '../../../../src/course/assignment/hand-in.ts';
-import type { TaskResult, TaskStatus } from '../../../../src/course/assignment/result.ts';
+import { type Assignment, assignmentId } from '#course/assignment/assignment.ts';
+import type { HandIn } from '#course/assignment/hand-in.ts';
+import type { TaskResult, TaskStatus } from '#course/assignment/result.ts';
 
 export const ASSIGNMENT: Assignment = {
   title: 'Day 1',

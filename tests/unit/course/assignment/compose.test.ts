@@ -4,27 +4,21 @@ import {
   assignmentId,
   readAssignment,
   writeAssignment,
-} from '../../../../src/course/assignment/assignment.ts';
-import { resolveChoice } from '../../../../src/course/assignment/choice.ts';
-import {
-  EMPTY_DRAFT,
-  finalizeDraft,
-  parseDraft,
-  withMovedTask,
-  withTask,
-} from '../../../../src/course/assignment/draft.ts';
-import { taskTitleInCourse } from '../../../../src/course/assignment/syllabus.ts';
-import { parseCase } from '../../../../src/course/drill/case-number.ts';
-import { BLOCKS, isInBlock, sizeOf } from '../../../../src/course/exam/blueprint.ts';
-import { MIXED_QUIZ_SIZE, MODULE_QUIZ_SIZE } from '../../../../src/course/quiz/draw.ts';
-import { isPictureKey, moduleOfKey } from '../../../../src/course/quiz/key.ts';
-import { COURSE } from '../../../../src/site/course/course-map.ts';
-import { labIds, loadExercise } from '../../../../src/site/exercises/index.ts';
-import { ticketSummaries } from '../../../../src/site/exercises/tickets.ts';
-import { localBank } from '../../../../src/site/quizzes/bank.ts';
-import { partQuizzes } from '../../../../src/site/quizzes/part-quizzes.ts';
-import { pictureEntries } from '../../../../src/site/quizzes/pictures.ts';
-import { assignmentTexts } from '../../../../src/widgets/activities/assignment/texts.ts';
+} from '#course/assignment/assignment.ts';
+import { resolveChoice } from '#course/assignment/choice.ts';
+import { EMPTY_DRAFT, finalizeDraft, parseDraft, withMovedTask, withTask } from '#course/assignment/draft.ts';
+import { taskTitleInCourse } from '#course/assignment/syllabus.ts';
+import { parseCase } from '#course/drill/case-number.ts';
+import { BLOCKS, isInBlock, sizeOf } from '#course/exam/blueprint.ts';
+import { MIXED_QUIZ_SIZE, MODULE_QUIZ_SIZE } from '#course/quiz/draw.ts';
+import { isPictureKey, moduleOfKey } from '#course/quiz/key.ts';
+import { COURSE } from '#site/course/course-map.ts';
+import { labIds, loadExercise } from '#site/exercises/index.ts';
+import { ticketSummaries } from '#site/exercises/tickets.ts';
+import { localBank } from '#site/quizzes/bank.ts';
+import { partQuizzes } from '#site/quizzes/part-quizzes.ts';
+import { pictureEntries } from '#site/quizzes/pictures.ts';
+import { assignmentTexts } from '#widgets/activities/assignment/texts.ts';
 import { serveQuestions } from '../../released/questions.ts';
 
 const labs = await Promise.all(labIds.map((id) => loadExercise(id)));

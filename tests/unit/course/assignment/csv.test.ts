@@ -1,9 +1,9 @@
 import Papa from 'papaparse';
 import { expect, it } from 'vitest';
-import { writeCsv } from '../../../../src/course/assignment/csv.ts';
-import { toReceivedHandIn } from '../../../../src/course/assignment/received.ts';
-import { rowsOf } from '../../../../src/course/assignment/table.ts';
-import { resultsCsv } from '../../../../src/widgets/activities/results/results-csv.ts';
+import { writeCsv } from '#course/assignment/csv.ts';
+import { toReceivedHandIn } from '#course/assignment/received.ts';
+import { rowsOf } from '#course/assignment/table.ts';
+import { resultsCsv } from '#widgets/activities/results/results-csv.ts';
 import { ASSIGNMENT, gradesOf, handInOf, resultOf } from './class-results.ts';
 
 const readBack = (cell: string) =>

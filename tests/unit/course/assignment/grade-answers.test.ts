@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { BLOCKS, isInBlock } from '../../../../src/course/exam/blueprint.ts';
-import { rightAnswer } from '../../../../src/course/quiz/right-answer.ts';
-import { localBank } from '../../../../src/site/quizzes/bank.ts';
-import { builtPictureQuestion, pictureEntries } from '../../../../src/site/quizzes/pictures.ts';
+import { BLOCKS, isInBlock } from '#course/exam/blueprint.ts';
+import { rightAnswer } from '#course/quiz/right-answer.ts';
+import { localBank } from '#site/quizzes/bank.ts';
+import { builtPictureQuestion, pictureEntries } from '#site/quizzes/pictures.ts';
 import { allLabs } from '../../labs/all-labs.ts';
 import { grade, labTask, statuses } from './grading.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { stepBaseline } from '../../../../src/course/judge/step-baseline.ts';
-import { loadSimulation } from '../../../../src/course/start/simulation.ts';
-import { loadExercise } from '../../../../src/site/exercises/index.ts';
+import { stepBaseline } from '#course/judge/step-baseline.ts';
+import { loadSimulation } from '#course/start/simulation.ts';
+import { loadExercise } from '#site/exercises/index.ts';
 import { openLab } from '../../labs/learner.ts';
 import {
   grade,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { startOf } from '../../../../src/widgets/study/grading/grading.ts';
+import { startOf } from '#widgets/study/grading/grading.ts';
 import { grade, materialOf, openDrill, play, statuses } from './grading.ts';
 
 describe('a drill', async () => {

@@ -3,23 +3,23 @@
  * function.
  */
 import { expect, vi } from 'vitest';
-import type { Journal, TaskWork } from '../../../../src/course/assignment/hand-in.ts';
-import { journalOf } from '../../../../src/course/assignment/journal.ts';
-import type { TaskResult } from '../../../../src/course/assignment/result.ts';
-import { caseNumberOf, parseCase } from '../../../../src/course/drill/case-number.ts';
-import type { Exercise } from '../../../../src/course/exercise/exercise.ts';
-import { rightAnswer } from '../../../../src/course/quiz/right-answer.ts';
-import { runAtOnce } from '../../../../src/course/script/run.ts';
-import { parseSolution, type ScriptLine } from '../../../../src/course/script/script.ts';
-import { loadSimulation } from '../../../../src/course/start/simulation.ts';
-import type { Start } from '../../../../src/course/start/start.ts';
-import { loadSetup } from '../../../../src/site/exercises/index.ts';
-import { ticketSummaries } from '../../../../src/site/exercises/tickets.ts';
-import { localBank, retiredBank } from '../../../../src/site/quizzes/bank.ts';
-import { GET as paperLabs } from '../../../../src/site/routes/paper-labs.ts';
-import { loadIncident } from '../../../../src/widgets/activities/drill/load-incident.ts';
-import { gradeHandIns } from '../../../../src/widgets/activities/results/grade-job.ts';
-import { loadMaterial } from '../../../../src/widgets/study/grading/grading.ts';
+import type { Journal, TaskWork } from '#course/assignment/hand-in.ts';
+import { journalOf } from '#course/assignment/journal.ts';
+import type { TaskResult } from '#course/assignment/result.ts';
+import { caseNumberOf, parseCase } from '#course/drill/case-number.ts';
+import type { Exercise } from '#course/exercise/exercise.ts';
+import { rightAnswer } from '#course/quiz/right-answer.ts';
+import { runAtOnce } from '#course/script/run.ts';
+import { parseSolution, type ScriptLine } from '#course/script/script.ts';
+import { loadSimulation } from '#course/start/simulation.ts';
+import type { Start } from '#course/start/start.ts';
+import { loadSetup } from '#site/exercises/index.ts';
+import { ticketSummaries } from '#site/exercises/tickets.ts';
+import { localBank, retiredBank } from '#site/quizzes/bank.ts';
+import { GET as paperLabs } from '#site/routes/paper-labs.ts';
+import { loadIncident } from '#widgets/activities/drill/load-incident.ts';
+import { gradeHandIns } from '#widgets/activities/results/grade-job.ts';
+import { loadMaterial } from '#widgets/study/grading/grading.ts';
 import type { Learner } from '../../labs/learner.ts';
 import { serveQuestions } from '../../released/questions.ts';
 

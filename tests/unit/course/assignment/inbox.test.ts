@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { assignmentId, writeAssignment } from '../../../../src/course/assignment/assignment.ts';
-import { Gradebook, nextBatch } from '../../../../src/course/assignment/gradebook.ts';
-import { writeHandIn } from '../../../../src/course/assignment/hand-in.ts';
+import { assignmentId, writeAssignment } from '#course/assignment/assignment.ts';
+import { Gradebook, nextBatch } from '#course/assignment/gradebook.ts';
+import { writeHandIn } from '#course/assignment/hand-in.ts';
 import {
   EMPTY_INBOX,
   HAND_INS_MAX,
@@ -10,9 +10,9 @@ import {
   withFile,
   withoutHandIn,
   withPinnedAssignment,
-} from '../../../../src/course/assignment/inbox.ts';
-import { readDroppedFile, toReceivedHandIn, unpackWork } from '../../../../src/course/assignment/received.ts';
-import { readFile } from '../../../../src/widgets/activities/results/read-files.ts';
+} from '#course/assignment/inbox.ts';
+import { readDroppedFile, toReceivedHandIn, unpackWork } from '#course/assignment/received.ts';
+import { readFile } from '#widgets/activities/results/read-files.ts';
 import { ASSIGNMENT, handInOf, resultOf } from './class-results.ts';
 
 const OTHER = { ...ASSIGNMENT, createdAt: 2 };

@@ -1,9 +1,6 @@
 /** Builds custom exercise files for a two-node cluster, and provides sample steps. */
 import { expect } from 'vitest';
-import {
-  bindStandalone,
-  readStandaloneExercise,
-} from '../../../../src/course/make-exercise/standalone-exercise.ts';
+import { bindStandalone, readStandaloneExercise } from '#course/make-exercise/standalone-exercise.ts';
 
 export function customExercise(steps: readonly object[], fields: object = {}) {
   const textsOf = ({ id, questions = [], guards = [] }) => ({

@@ -1,30 +1,21 @@
 import { describe, expect, it } from 'vitest';
-import { assignmentId } from '../../../../src/course/assignment/assignment.ts';
-import { collectHandIn } from '../../../../src/course/assignment/collect.ts';
-import { readHandIn, writeHandIn } from '../../../../src/course/assignment/hand-in.ts';
-import {
-  savedAssignment,
-  withAssignment,
-  withoutAssignment,
-  workKey,
-} from '../../../../src/course/assignment/saved.ts';
-import { savedAssignmentIds } from '../../../../src/course/assignment/saved-ids.ts';
-import { progressOf } from '../../../../src/course/assignment/task-progress.ts';
-import { runAsync } from '../../../../src/course/base/task.ts';
-import { seenQuestions } from '../../../../src/course/exam/seen.ts';
-import { labStatus } from '../../../../src/course/exercise/credit.ts';
-import { readProgressFile } from '../../../../src/course/progress/file.ts';
-import { formatProgress } from '../../../../src/course/progress/format.ts';
-import { withImported } from '../../../../src/course/progress/import.ts';
-import { importChanges } from '../../../../src/course/progress/import-changes.ts';
-import { EMPTY_PROGRESS, readSection, withEntry } from '../../../../src/course/progress/saved-progress.ts';
-import { summarize } from '../../../../src/course/progress/summary.ts';
-import {
-  readQuestionWork,
-  withFirstAnswer,
-  writeQuestionWork,
-} from '../../../../src/course/quiz/question-work.ts';
-import { encodeRun } from '../../../../src/course/run/saved-run.ts';
+import { assignmentId } from '#course/assignment/assignment.ts';
+import { collectHandIn } from '#course/assignment/collect.ts';
+import { readHandIn, writeHandIn } from '#course/assignment/hand-in.ts';
+import { savedAssignment, withAssignment, withoutAssignment, workKey } from '#course/assignment/saved.ts';
+import { savedAssignmentIds } from '#course/assignment/saved-ids.ts';
+import { progressOf } from '#course/assignment/task-progress.ts';
+import { runAsync } from '#course/base/task.ts';
+import { seenQuestions } from '#course/exam/seen.ts';
+import { labStatus } from '#course/exercise/credit.ts';
+import { readProgressFile } from '#course/progress/file.ts';
+import { formatProgress } from '#course/progress/format.ts';
+import { withImported } from '#course/progress/import.ts';
+import { importChanges } from '#course/progress/import-changes.ts';
+import { EMPTY_PROGRESS, readSection, withEntry } from '#course/progress/saved-progress.ts';
+import { summarize } from '#course/progress/summary.ts';
+import { readQuestionWork, withFirstAnswer, writeQuestionWork } from '#course/quiz/question-work.ts';
+import { encodeRun } from '#course/run/saved-run.ts';
 
 const KEYS = ['M2-Q1', 'M2-Q2'];
 const assignment = {

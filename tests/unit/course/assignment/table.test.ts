@@ -1,13 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { plainText } from '../../../../src/course/assignment/plain-text.ts';
-import { toReceivedHandIn } from '../../../../src/course/assignment/received.ts';
-import {
-  gradedJournal,
-  missedItems,
-  rowsOf,
-  scoreOf,
-  totalOf,
-} from '../../../../src/course/assignment/table.ts';
+import { plainText } from '#course/assignment/plain-text.ts';
+import { toReceivedHandIn } from '#course/assignment/received.ts';
+import { gradedJournal, missedItems, rowsOf, scoreOf, totalOf } from '#course/assignment/table.ts';
 import { ASSIGNMENT, gradesOf, handInOf, resultOf } from './class-results.ts';
 
 const { tasks } = ASSIGNMENT;

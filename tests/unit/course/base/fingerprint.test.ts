@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fingerprintOf } from '../../../../src/course/base/fingerprint.ts';
+import { fingerprintOf } from '#course/base/fingerprint.ts';
 
 test('equal states have the same fingerprint, whatever the order of their keys', () => {
   expect(fingerprintOf({ a: 1, b: { c: [1, 2], d: null } })).toBe(

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { daysBetween } from '../../../../src/course/cards/days.ts';
-import { parseCardHistory } from '../../../../src/course/cards/saved-cards.ts';
-import { type CardHistory, GRADES, type Grade, withGrade } from '../../../../src/course/cards/schedule.ts';
+import { daysBetween } from '#course/cards/days.ts';
+import { parseCardHistory } from '#course/cards/saved-cards.ts';
+import { type CardHistory, GRADES, type Grade, withGrade } from '#course/cards/schedule.ts';
 
 const NOON = new Date(2026, 11, 24, 12).getTime();
 const MINUTE = 60_000;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { midnight } from '../../../../src/course/cards/days.ts';
-import { dueCards } from '../../../../src/course/cards/due.ts';
-import { withGrade } from '../../../../src/course/cards/schedule.ts';
-import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { midnight } from '#course/cards/days.ts';
+import { dueCards } from '#course/cards/due.ts';
+import { withGrade } from '#course/cards/schedule.ts';
+import { EMPTY_PROGRESS, withEntry } from '#course/progress/saved-progress.ts';
 
 const NOON = new Date(2026, 11, 24, 12).getTime();
 

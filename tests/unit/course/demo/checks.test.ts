@@ -1,8 +1,8 @@
 /** Tests that lab checks reject near misses. */
 import { describe, expect, it } from 'vitest';
-import { prefersNode } from '../../../../src/course/exercise/facts/cluster.ts';
-import { lintExercise } from '../../../../src/course/exercise/lint.ts';
-import { readExercise } from '../../../../src/site/exercises/files.ts';
+import { prefersNode } from '#course/exercise/facts/cluster.ts';
+import { lintExercise } from '#course/exercise/lint.ts';
+import { readExercise } from '#site/exercises/files.ts';
 import { Console } from '../../shell/programs/system/console.ts';
 
 describe('prefersNode', () => {

@@ -1,18 +1,18 @@
 /** The whole demo, played by clicking. */
 import { describe, expect, it } from 'vitest';
-import { clickedInstructions, viewAfter } from '../../../../src/course/demo/clicked-step.ts';
-import type { Instruction } from '../../../../src/course/demo/instruction.ts';
-import { DemoPlayer, POLL_MS } from '../../../../src/course/demo/player.ts';
-import { measurePowerCut } from '../../../../src/course/exercise/facts/power-cut.ts';
-import { simulationTarget } from '../../../../src/course/script/target.ts';
-import { type Browser, NEW_BROWSER, tabOf } from '../../../../src/course/web-interface/browser.ts';
-import { kindOf } from '../../../../src/course/web-interface/menus.ts';
-import { maskPasswords } from '../../../../src/presenter/sync/mirror-browser.ts';
-import { startSimulation } from '../../../../src/shell/simulation.ts';
-import { downtimes } from '../../../../src/simulator/guests/heartbeat.ts';
-import { loadExercise } from '../../../../src/site/exercises/index.ts';
-import { openSessions } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
-import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';
+import { clickedInstructions, viewAfter } from '#course/demo/clicked-step.ts';
+import type { Instruction } from '#course/demo/instruction.ts';
+import { DemoPlayer, POLL_MS } from '#course/demo/player.ts';
+import { measurePowerCut } from '#course/exercise/facts/power-cut.ts';
+import { simulationTarget } from '#course/script/target.ts';
+import { type Browser, NEW_BROWSER, tabOf } from '#course/web-interface/browser.ts';
+import { kindOf } from '#course/web-interface/menus.ts';
+import { maskPasswords } from '#presenter/sync/mirror-browser.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import { downtimes } from '#simulator/guests/heartbeat.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { openSessions } from '#widgets/workbench/scene/cluster-scene.ts';
+import { clusterViewTexts } from '#widgets/workbench/web-interface/texts.ts';
 
 const { steps } = await loadExercise('live-demo');
 

@@ -1,24 +1,20 @@
 import { expect, it, vi } from 'vitest';
-import { clickedInstructions, viewAfter } from '../../../../src/course/demo/clicked-step.ts';
-import { DemoPlayer } from '../../../../src/course/demo/player.ts';
-import { typedCommands } from '../../../../src/course/demo/typed-commands.ts';
-import { simulationTarget } from '../../../../src/course/script/target.ts';
-import { contextOf } from '../../../../src/course/web-interface/action.ts';
-import { type Browser, NEW_BROWSER, tabOf } from '../../../../src/course/web-interface/browser.ts';
-import type { ClickTarget } from '../../../../src/course/web-interface/make-gesture.ts';
-import { latestRequest } from '../../../../src/shell/requests.ts';
-import { startSimulation } from '../../../../src/shell/simulation.ts';
-import { loadExercise } from '../../../../src/site/exercises/index.ts';
-import { openSessions } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
-import { screenOf } from '../../../../src/widgets/workbench/terminal/screen.ts';
-import { rowText } from '../../../../src/widgets/workbench/web-interface/highlight.ts';
-import { taskView } from '../../../../src/widgets/workbench/web-interface/task-log.ts';
-import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';
-import {
-  interfaceModelOf,
-  panelOf,
-  windowOf,
-} from '../../../../src/widgets/workbench/web-interface/view-model.ts';
+import { clickedInstructions, viewAfter } from '#course/demo/clicked-step.ts';
+import { DemoPlayer } from '#course/demo/player.ts';
+import { typedCommands } from '#course/demo/typed-commands.ts';
+import { simulationTarget } from '#course/script/target.ts';
+import { contextOf } from '#course/web-interface/action.ts';
+import { type Browser, NEW_BROWSER, tabOf } from '#course/web-interface/browser.ts';
+import type { ClickTarget } from '#course/web-interface/make-gesture.ts';
+import { latestRequest } from '#shell/requests.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { openSessions } from '#widgets/workbench/scene/cluster-scene.ts';
+import { screenOf } from '#widgets/workbench/terminal/screen.ts';
+import { rowText } from '#widgets/workbench/web-interface/highlight.ts';
+import { taskView } from '#widgets/workbench/web-interface/task-log.ts';
+import { clusterViewTexts } from '#widgets/workbench/web-interface/texts.ts';
+import { interfaceModelOf, panelOf, windowOf } from '#widgets/workbench/web-interface/view-model.ts';
 
 /** The rows and log lines of the topmost window, or else of the page. */
 function linesInFront({ world, text }: ClickTarget, browser: Browser, host: string): readonly string[] {

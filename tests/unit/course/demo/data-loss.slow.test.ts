@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import { DemoPlayer } from '../../../../src/course/demo/player.ts';
-import { measurePowerCut } from '../../../../src/course/exercise/facts/power-cut.ts';
-import { longestIntervalMs } from '../../../../src/course/exercise/facts/replication-interval.ts';
-import { simulationTarget } from '../../../../src/course/script/target.ts';
-import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
-import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import { loadExercise } from '../../../../src/site/exercises/index.ts';
-import { betAnswer } from '../../../../src/site/worlds/fault-runs.ts';
-import { clusterView } from '../../../../src/widgets/workbench/picture/model/index.ts';
-import { openSessions } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
+import { DemoPlayer } from '#course/demo/player.ts';
+import { measurePowerCut } from '#course/exercise/facts/power-cut.ts';
+import { longestIntervalMs } from '#course/exercise/facts/replication-interval.ts';
+import { simulationTarget } from '#course/script/target.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { betAnswer } from '#site/worlds/fault-runs.ts';
+import { clusterView } from '#widgets/workbench/picture/model/index.ts';
+import { openSessions } from '#widgets/workbench/scene/cluster-scene.ts';
 
 const MINUTE_MS = 60_000;
 

@@ -1,18 +1,18 @@
 /** The whole demo, played once for each seed as a page would play it. */
 import { describe, expect, it } from 'vitest';
-import type { Instruction } from '../../../../src/course/demo/instruction.ts';
-import { DemoPlayer } from '../../../../src/course/demo/player.ts';
-import { typedCommands } from '../../../../src/course/demo/typed-commands.ts';
-import { measurePowerCut } from '../../../../src/course/exercise/facts/power-cut.ts';
-import { simulationTarget } from '../../../../src/course/script/target.ts';
-import { spanText } from '../../../../src/i18n/duration.ts';
-import { startSimulation } from '../../../../src/shell/simulation.ts';
-import { downtimes } from '../../../../src/simulator/guests/heartbeat.ts';
-import { loadExercise } from '../../../../src/site/exercises/index.ts';
-import { openSessions } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
-import { firstChunk, isHighlighted } from '../../../../src/widgets/workbench/terminal/line-style.ts';
-import { tallOutput } from '../../../../src/widgets/workbench/terminal/output-scroll.ts';
-import { screenOf } from '../../../../src/widgets/workbench/terminal/screen.ts';
+import type { Instruction } from '#course/demo/instruction.ts';
+import { DemoPlayer } from '#course/demo/player.ts';
+import { typedCommands } from '#course/demo/typed-commands.ts';
+import { measurePowerCut } from '#course/exercise/facts/power-cut.ts';
+import { simulationTarget } from '#course/script/target.ts';
+import { spanText } from '#i18n/duration.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import { downtimes } from '#simulator/guests/heartbeat.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { openSessions } from '#widgets/workbench/scene/cluster-scene.ts';
+import { firstChunk, isHighlighted } from '#widgets/workbench/terminal/line-style.ts';
+import { tallOutput } from '#widgets/workbench/terminal/output-scroll.ts';
+import { screenOf } from '#widgets/workbench/terminal/screen.ts';
 
 const liveDemo = await loadExercise('live-demo');
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { lossKind } from '../../../../src/course/demo/loss-kind.ts';
+import { lossKind } from '#course/demo/loss-kind.ts';
 
 it.each([
   [0, 300, 'none'],

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { Instruction } from '../../../../src/course/demo/instruction.ts';
-import { DemoPlayer } from '../../../../src/course/demo/player.ts';
-import { hasDeviceVote, memberCount } from '../../../../src/course/exercise/facts/cluster.ts';
-import { parseSolution } from '../../../../src/course/script/script.ts';
-import { simulationTarget } from '../../../../src/course/script/target.ts';
-import { startSimulation } from '../../../../src/shell/simulation.ts';
-import { loadExercise } from '../../../../src/site/exercises/index.ts';
+import type { Instruction } from '#course/demo/instruction.ts';
+import { DemoPlayer } from '#course/demo/player.ts';
+import { hasDeviceVote, memberCount } from '#course/exercise/facts/cluster.ts';
+import { parseSolution } from '#course/script/script.ts';
+import { simulationTarget } from '#course/script/target.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import { loadExercise } from '#site/exercises/index.ts';
 
 const liveDemo = await loadExercise('live-demo');
 /** The player is tested on the demo's first part: from two empty nodes to three votes. */

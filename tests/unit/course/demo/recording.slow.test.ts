@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { runSync } from '../../../../src/course/base/task.ts';
-import { highlightPattern, markableLines } from '../../../../src/course/demo/highlight.ts';
-import { DemoPlayer } from '../../../../src/course/demo/player.ts';
-import { recordSteps } from '../../../../src/course/demo/record-steps.ts';
-import { commandOf, playableSteps } from '../../../../src/course/demo/recording.ts';
-import { replayRecording, verifyRecording } from '../../../../src/course/demo/verify-recording.ts';
-import { simulationTarget } from '../../../../src/course/script/target.ts';
-import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
-import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import { describeChangedSteps } from '../../../../src/presenter/custom/changed-text.ts';
-import { openSessions } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
+import { runSync } from '#course/base/task.ts';
+import { highlightPattern, markableLines } from '#course/demo/highlight.ts';
+import { DemoPlayer } from '#course/demo/player.ts';
+import { recordSteps } from '#course/demo/record-steps.ts';
+import { commandOf, playableSteps } from '#course/demo/recording.ts';
+import { replayRecording, verifyRecording } from '#course/demo/verify-recording.ts';
+import { simulationTarget } from '#course/script/target.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { describeChangedSteps } from '#presenter/custom/changed-text.ts';
+import { openSessions } from '#widgets/workbench/scene/cluster-scene.ts';
 
 function fresh() {
   const simulation = simulationOf(DUAL_NODE);

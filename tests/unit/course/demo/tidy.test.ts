@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { resetSession } from '../../../../src/course/script/reset-session.ts';
-import { simulationTarget } from '../../../../src/course/script/target.ts';
-import { startSimulation } from '../../../../src/shell/simulation.ts';
+import { resetSession } from '#course/script/reset-session.ts';
+import { simulationTarget } from '#course/script/target.ts';
+import { startSimulation } from '#shell/simulation.ts';
 
 describe('a terminal that the user left busy', () => {
   it.each([

@@ -1,8 +1,8 @@
 /** Guessing does not pass the written exam. */
 import { describe, expect, it } from 'vitest';
-import { gradeOf } from '../../../../src/course/exam/attempt.ts';
-import { shownOrder, shuffledIndexes } from '../../../../src/course/quiz/shuffle.ts';
-import { textSeed } from '../../../../src/simulator/kernel/random.ts';
+import { gradeOf } from '#course/exam/attempt.ts';
+import { shownOrder, shuffledIndexes } from '#course/quiz/shuffle.ts';
+import { textSeed } from '#simulator/kernel/random.ts';
 import { EXAM_SEEDS, takeExam } from './drawn-exams.ts';
 
 describe('a blind strategy', () => {

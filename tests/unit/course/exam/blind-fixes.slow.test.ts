@@ -1,7 +1,7 @@
 /** Plays every blind strategy on every drill. */
 import { describe, expect, it } from 'vitest';
-import { isFixed } from '../../../../src/course/drill/debrief.ts';
-import { FIXED_BLINDLY } from '../../../../src/course/exam/incidents.ts';
+import { isFixed } from '#course/drill/debrief.ts';
+import { FIXED_BLINDLY } from '#course/exam/incidents.ts';
 import { incidentFor, TICKETS } from '../../labs/drills/play.ts';
 import { BLIND_STRATEGIES, playBlindly } from './blind.ts';
 

@@ -1,6 +1,6 @@
 /** Blind strategies: generic fixes that a candidate could try on an incident without diagnosing it. */
-import type { Incident } from '../../../../src/course/drill/incident.ts';
-import { doJob, type HardwarePart, JOB_MS, type Job } from '../../../../src/course/drill/remote-hands.ts';
+import type { Incident } from '#course/drill/incident.ts';
+import { doJob, type HardwarePart, JOB_MS, type Job } from '#course/drill/remote-hands.ts';
 import { beginIncident } from '../../labs/drills/play.ts';
 
 type Run = ReturnType<typeof beginIncident>;

@@ -1,14 +1,14 @@
 /** Simulates a candidate in the practical exam, who can use the terminal, the power switches and the clock. */
 import { expect } from 'vitest';
-import en from '../../../../content/i18n/exam.en.json' with { type: 'json' };
-import { checkTasks, gradePractical } from '../../../../src/course/exam/practical.ts';
-import { assignmentOf, isPracticalPassed, practicalStart, TASKS } from '../../../../src/course/exam/tasks.ts';
-import { failoversOf } from '../../../../src/course/exercise/facts/failovers.ts';
-import { runAtOnce } from '../../../../src/course/script/run.ts';
-import { parseSolution, type ScriptLine } from '../../../../src/course/script/script.ts';
-import { simulationTarget } from '../../../../src/course/script/target.ts';
-import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import { CLIENT_LOG } from '../../../../src/shell/client-log-location.ts';
+import en from '#content/i18n/exam.en.json' with { type: 'json' };
+import { checkTasks, gradePractical } from '#course/exam/practical.ts';
+import { assignmentOf, isPracticalPassed, practicalStart, TASKS } from '#course/exam/tasks.ts';
+import { failoversOf } from '#course/exercise/facts/failovers.ts';
+import { runAtOnce } from '#course/script/run.ts';
+import { parseSolution, type ScriptLine } from '#course/script/script.ts';
+import { simulationTarget } from '#course/script/target.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { CLIENT_LOG } from '#shell/client-log-location.ts';
 import { solutionsBefore, tasksOf } from './solution.ts';
 
 /** The command that the task gives for reading the client's log. */

@@ -1,8 +1,8 @@
 /** The practical part can be worked by clicking, and is graded as when it is typed. */
 import { expect, it } from 'vitest';
-import { checkTasks } from '../../../../src/course/exam/practical.ts';
-import { practicalStart, TASKS } from '../../../../src/course/exam/tasks.ts';
-import { clickPath } from '../../../../src/course/web-interface/path.ts';
+import { checkTasks } from '#course/exam/practical.ts';
+import { practicalStart, TASKS } from '#course/exam/tasks.ts';
+import { clickPath } from '#course/web-interface/path.ts';
 import { openClicker } from '../web-interface/clicker.ts';
 import { tasksOf } from './solution.ts';
 

@@ -1,8 +1,8 @@
 /** A thousand written exams for the tests to share. */
-import { startAttempt, submitWritten } from '../../../../src/course/exam/attempt.ts';
-import { drawExam } from '../../../../src/course/exam/draw.ts';
-import { byKey } from '../../../../src/course/quiz/local-bank.ts';
-import { localBank } from '../../../../src/site/quizzes/bank.ts';
+import { startAttempt, submitWritten } from '#course/exam/attempt.ts';
+import { drawExam } from '#course/exam/draw.ts';
+import { byKey } from '#course/quiz/local-bank.ts';
+import { localBank } from '#site/quizzes/bank.ts';
 import { testSeeds } from '../../../seed.ts';
 
 export const BANKS = { de: localBank('de'), en: localBank('en') };

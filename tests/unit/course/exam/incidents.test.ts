@@ -10,8 +10,8 @@ import {
   startPractical,
   submitPractical,
   withAttempt,
-} from '../../../../src/course/exam/attempt.ts';
-import { remainingMs } from '../../../../src/course/exam/clock.ts';
+} from '#course/exam/attempt.ts';
+import { remainingMs } from '#course/exam/clock.ts';
 import {
   currentIncident,
   drawIncident,
@@ -22,13 +22,13 @@ import {
   saveIncident,
   startIncident,
   withoutRemovedIncident,
-} from '../../../../src/course/exam/incidents.ts';
-import { type PracticalResult, TASKS } from '../../../../src/course/exam/tasks.ts';
-import { withDrillHelp } from '../../../../src/course/progress/drills.ts';
-import { parseProgress } from '../../../../src/course/progress/format.ts';
-import { EMPTY_PROGRESS, readEntry, withEntry } from '../../../../src/course/progress/saved-progress.ts';
-import { bestExam } from '../../../../src/course/progress/standing.ts';
-import { summarize, withSummary } from '../../../../src/course/progress/summary.ts';
+} from '#course/exam/incidents.ts';
+import { type PracticalResult, TASKS } from '#course/exam/tasks.ts';
+import { withDrillHelp } from '#course/progress/drills.ts';
+import { parseProgress } from '#course/progress/format.ts';
+import { EMPTY_PROGRESS, readEntry, withEntry } from '#course/progress/saved-progress.ts';
+import { bestExam } from '#course/progress/standing.ts';
+import { summarize, withSummary } from '#course/progress/summary.ts';
 import { SECOND_RELEASE } from '../../../released/samples.ts';
 import { TICKETS } from '../../labs/drills/play.ts';
 

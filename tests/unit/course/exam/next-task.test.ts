@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nextOpenTask } from '../../../../src/course/exam/next-task.ts';
+import { nextOpenTask } from '#course/exam/next-task.ts';
 
 const TASKS = [{ id: 'cluster' }, { id: 'qdevice' }, { id: 'pools' }];
 

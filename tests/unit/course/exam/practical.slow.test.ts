@@ -7,11 +7,11 @@ import {
   startPractical,
   submitPractical,
   withAttempt,
-} from '../../../../src/course/exam/attempt.ts';
-import { isPracticalPassed, practicalStart, TASKS } from '../../../../src/course/exam/tasks.ts';
-import { playStep } from '../../../../src/course/exercise/play.ts';
-import { EMPTY_PROGRESS } from '../../../../src/course/progress/saved-progress.ts';
-import { clusterView } from '../../../../src/widgets/workbench/picture/model/index.ts';
+} from '#course/exam/attempt.ts';
+import { isPracticalPassed, practicalStart, TASKS } from '#course/exam/tasks.ts';
+import { playStep } from '#course/exercise/play.ts';
+import { EMPTY_PROGRESS } from '#course/progress/saved-progress.ts';
+import { clusterView } from '#widgets/workbench/picture/model/index.ts';
 import { candidate } from './candidate.ts';
 import { compiledExam } from './solution.ts';
 

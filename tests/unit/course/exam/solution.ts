@@ -1,9 +1,9 @@
 /** The tasks of the practical part for a seed, and their solutions. */
 
-import { assignmentOf } from '../../../../src/course/exam/tasks.ts';
-import { bindExercise } from '../../../../src/course/exercise/bind.ts';
-import type { Step } from '../../../../src/course/exercise/exercise.ts';
-import { compileSource, readExercise } from '../../../../src/site/exercises/files.ts';
+import { assignmentOf } from '#course/exam/tasks.ts';
+import { bindExercise } from '#course/exercise/bind.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import { compileSource, readExercise } from '#site/exercises/files.ts';
 
 export const compiledExam = compileSource(readExercise('labs/exam'), 'en');
 

@@ -8,24 +8,18 @@ import {
   submitPractical,
   submitWritten,
   withAttempt,
-} from '../../../../src/course/exam/attempt.ts';
-import { BLOCKS, isInBlock, scoreWritten } from '../../../../src/course/exam/blueprint.ts';
-import {
-  extendClock,
-  remainingMs,
-  resumeClock,
-  startClock,
-  tickClock,
-} from '../../../../src/course/exam/clock.ts';
-import { drawExam } from '../../../../src/course/exam/draw.ts';
-import { seenQuestions } from '../../../../src/course/exam/seen.ts';
-import { TASKS } from '../../../../src/course/exam/tasks.ts';
-import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
-import { bestExam } from '../../../../src/course/progress/standing.ts';
-import { idOfKey } from '../../../../src/course/quiz/key.ts';
-import { rightAnswer } from '../../../../src/course/quiz/right-answer.ts';
-import { startRound } from '../../../../src/course/quiz/round.ts';
-import { toSavedRound } from '../../../../src/course/quiz/saved-round.ts';
+} from '#course/exam/attempt.ts';
+import { BLOCKS, isInBlock, scoreWritten } from '#course/exam/blueprint.ts';
+import { extendClock, remainingMs, resumeClock, startClock, tickClock } from '#course/exam/clock.ts';
+import { drawExam } from '#course/exam/draw.ts';
+import { seenQuestions } from '#course/exam/seen.ts';
+import { TASKS } from '#course/exam/tasks.ts';
+import { EMPTY_PROGRESS, withEntry } from '#course/progress/saved-progress.ts';
+import { bestExam } from '#course/progress/standing.ts';
+import { idOfKey } from '#course/quiz/key.ts';
+import { rightAnswer } from '#course/quiz/right-answer.ts';
+import { startRound } from '#course/quiz/round.ts';
+import { toSavedRound } from '#course/quiz/saved-round.ts';
 import { BANKS, EXAM_SEEDS, EXAMS, QUESTIONS, takeExam } from './drawn-exams.ts';
 
 const entryOf = (key: string) => BANKS.en.find(({ id }) => id === idOfKey(key));

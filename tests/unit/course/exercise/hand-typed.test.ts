@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { readYaml } from '../../../../src/course/exercise/read.ts';
-import { readStandaloneExercise } from '../../../../src/course/make-exercise/standalone-exercise.ts';
+import { readYaml } from '#course/exercise/read.ts';
+import { readStandaloneExercise } from '#course/make-exercise/standalone-exercise.ts';
 import {
   formTextsOf,
   rewriteId,
   rewriteTexts,
   type StepFormTexts,
-} from '../../../../src/course/make-exercise/write-file.ts';
-import { CATALOG } from '../../../../src/site/exercises/index.ts';
+} from '#course/make-exercise/write-file.ts';
+import { CATALOG } from '#site/exercises/index.ts';
 import { docExample } from '../../support/doc-examples.ts';
 
 const EXAMPLE = docExample('docs/authoring/exercises.md', 'keep-running.exercise.yaml');

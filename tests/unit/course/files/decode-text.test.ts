@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { decodeText } from '../../../../src/course/files/decode-text.ts';
-import { readProgressFile } from '../../../../src/course/progress/file.ts';
-import { parseDeck } from '../../../../src/presenter/custom/deck.ts';
-import { readText } from '../../../../src/widgets/ui/files/read-text.ts';
+import { decodeText } from '#course/files/decode-text.ts';
+import { readProgressFile } from '#course/progress/file.ts';
+import { parseDeck } from '#presenter/custom/deck.ts';
+import { readText } from '#widgets/ui/files/read-text.ts';
 
 const TEXT = 'Größe – 🙂 \ufffd\n\0\0';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { fileNameOf } from '../../../../src/course/files/file-name.ts';
-import { packFile, unpackFile } from '../../../../src/course/files/packed.ts';
-import { readVersioned, writeVersioned } from '../../../../src/course/files/versioned.ts';
+import { fileNameOf } from '#course/files/file-name.ts';
+import { packFile, unpackFile } from '#course/files/packed.ts';
+import { readVersioned, writeVersioned } from '#course/files/versioned.ts';
 
 const FORMAT = { format: 'quorate-assignment', version: 2, bytesMax: 1000 };
 const file = writeVersioned(FORMAT, { title: 'Größe' });

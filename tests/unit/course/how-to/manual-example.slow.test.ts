@@ -14,7 +14,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
-import { guideFields } from '../../../../src/site/how-to/schema.ts';
+import { guideFields } from '#site/how-to/schema.ts';
 import { docExample, docExamples } from '../../support/doc-examples.ts';
 
 const MANUAL = 'docs/authoring/first-guide.md';

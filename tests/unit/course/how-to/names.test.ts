@@ -1,14 +1,14 @@
 import { execFileSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { fillCommand, markOf, NO_NAMES, type OwnNames } from '../../../../src/course/how-to/fill-command.ts';
+import { fillCommand, markOf, NO_NAMES, type OwnNames } from '#course/how-to/fill-command.ts';
 import {
   NAME_KINDS,
   type NameKind,
   type NameRules,
   WORD_FORMATS,
   type WordFormat,
-} from '../../../../src/course/how-to/names.ts';
-import { guestTypeIn, ownerTypeIn, readName, readNames } from '../../../../src/course/how-to/read-names.ts';
+} from '#course/how-to/names.ts';
+import { guestTypeIn, ownerTypeIn, readName, readNames } from '#course/how-to/read-names.ts';
 
 const own = (values: Record<string, string>): OwnNames => ({ type: 'ct', valueFor: (name) => values[name] });
 /** With history expansion, as in the reader's shell, so that `!` is special. */

@@ -4,7 +4,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { loadExercise } from '../../../../src/site/exercises/index.ts';
+import { loadExercise } from '#site/exercises/index.ts';
 
 const GUIDE = 'labs/how-to/unlock-guest';
 

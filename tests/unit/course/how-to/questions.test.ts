@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { fieldPlaces } from '../../../../src/course/how-to/field-places.ts';
-import { sharedKeyOf } from '../../../../src/course/how-to/names.ts';
-import { factsFrom, isConfirmed, isRuledOut } from '../../../../src/course/how-to/questions.ts';
-import { withPlayedLines } from '../../../../src/site/build/played-lines.ts';
-import { questionOf } from '../../../../src/site/how-to/files.ts';
-import { lintGuide } from '../../../../tools/exercise/lint-guide.ts';
-import { playMistakes, playVariant } from '../../../../tools/exercise/matrix.ts';
+import { fieldPlaces } from '#course/how-to/field-places.ts';
+import { sharedKeyOf } from '#course/how-to/names.ts';
+import { factsFrom, isConfirmed, isRuledOut } from '#course/how-to/questions.ts';
+import { withPlayedLines } from '#site/build/played-lines.ts';
+import { questionOf } from '#site/how-to/files.ts';
+import { lintGuide } from '#tools/exercise/lint-guide.ts';
+import { playMistakes, playVariant } from '#tools/exercise/matrix.ts';
 import { guideWith, STOP } from './sample-guide.ts';
 
 const ASK = '<Ask question="qdevice" />';

@@ -1,10 +1,10 @@
 /** The matrix's tests of a guide that is entered again, and of answers that come from another guide. */
 import { describe, expect, it } from 'vitest';
-import { loadGuide, loadGuideCode, runContext } from '../../../../src/site/how-to/files.ts';
-import { playCarried } from '../../../../tools/exercise/carried-answers.ts';
-import { lintGuide } from '../../../../tools/exercise/lint-guide.ts';
-import { playVariant } from '../../../../tools/exercise/matrix.ts';
-import { playReentries } from '../../../../tools/exercise/reentry.ts';
+import { loadGuide, loadGuideCode, runContext } from '#site/how-to/files.ts';
+import { playCarried } from '#tools/exercise/carried-answers.ts';
+import { lintGuide } from '#tools/exercise/lint-guide.ts';
+import { playVariant } from '#tools/exercise/matrix.ts';
+import { playReentries } from '#tools/exercise/reentry.ts';
 import { guideWith } from './sample-guide.ts';
 
 const VARIANT = { id: 'no-ha' };

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { guideOfLab } from '../../../../src/course/how-to/guide.ts';
-import { isReadOnly } from '../../../../src/course/how-to/read-only.ts';
-import { Reader } from '../../../../src/course/how-to/reader.ts';
-import { beginJourney, runVariant } from '../../../../src/course/how-to/run-variant.ts';
-import { readReleased } from '../../../../src/site/exercises/revisions.ts';
-import { runContext } from '../../../../src/site/how-to/files.ts';
-import { readPage } from '../../../../src/site/how-to/read-page.ts';
-import { lintGuide } from '../../../../tools/exercise/lint-guide.ts';
-import { guideIds, playMatrix } from '../../../../tools/exercise/matrix.ts';
+import { guideOfLab } from '#course/how-to/guide.ts';
+import { isReadOnly } from '#course/how-to/read-only.ts';
+import { Reader } from '#course/how-to/reader.ts';
+import { beginJourney, runVariant } from '#course/how-to/run-variant.ts';
+import { readReleased } from '#site/exercises/revisions.ts';
+import { runContext } from '#site/how-to/files.ts';
+import { readPage } from '#site/how-to/read-page.ts';
+import { lintGuide } from '#tools/exercise/lint-guide.ts';
+import { guideIds, playMatrix } from '#tools/exercise/matrix.ts';
 import { guideWith, STEPS, STOP } from './sample-guide.ts';
 
 const run = (parts: string[], variant = {}, other = ['tag']) =>

@@ -1,5 +1,5 @@
-import { questionOf, runContext } from '../../../../src/site/how-to/files.ts';
-import { readPage } from '../../../../src/site/how-to/read-page.ts';
+import { questionOf, runContext } from '#site/how-to/files.ts';
+import { readPage } from '#site/how-to/read-page.ts';
 
 export const STEPS = {
   look: '{node}# {qm} status {guest}',

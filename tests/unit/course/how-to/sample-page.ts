@@ -1,6 +1,6 @@
-import { questionOf } from '../../../../src/site/how-to/files.ts';
-import { readPage } from '../../../../src/site/how-to/read-page.ts';
-import { setupOfGuide } from '../../../../src/site/how-to/setup.ts';
+import { questionOf } from '#site/how-to/files.ts';
+import { readPage } from '#site/how-to/read-page.ts';
+import { setupOfGuide } from '#site/how-to/setup.ts';
 
 const LINK = '[Go on](/en/how-to/other/)';
 const stop = (condition: string) => `<Stop if="${condition}" answer="…" title="…">${LINK}</Stop>`;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { probesOf, stepsOf, withVerify } from '../../../../src/course/how-to/outline.ts';
-import { isSettled } from '../../../../src/course/how-to/questions.ts';
-import { guideState, nextPart } from '../../../../src/course/how-to/state.ts';
-import { answerSets, stepsAfter } from '../../../../src/site/how-to/cases.ts';
+import { probesOf, stepsOf, withVerify } from '#course/how-to/outline.ts';
+import { isSettled } from '#course/how-to/questions.ts';
+import { guideState, nextPart } from '#course/how-to/state.ts';
+import { answerSets, stepsAfter } from '#site/how-to/cases.ts';
 import { ALL_ANSWERS, SAMPLE, setupOf } from './sample-page.ts';
 
 const page = setupOf('sample');

@@ -2,21 +2,18 @@
 import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { readHandIn, writeHandIn } from '../../../../src/course/assignment/hand-in.ts';
-import { runAsync } from '../../../../src/course/base/task.ts';
-import {
-  bindStandalone,
-  readStandaloneExercise,
-} from '../../../../src/course/make-exercise/standalone-exercise.ts';
-import { runAtOnce } from '../../../../src/course/script/run.ts';
-import { fillShellText } from '../../../../src/i18n/placeholders.ts';
-import { TicketWork } from '../../../../src/widgets/activities/drill/ticket-work.ts';
-import { gradeOwnWork } from '../../../../src/widgets/activities/shared-exercise/own-verdict.ts';
-import { ticketStore } from '../../../../src/widgets/activities/shared-exercise/saved-attempt.ts';
-import { checkSentences } from '../../../../src/widgets/ui/text/check-sentences.ts';
-import { openScene } from '../../../../src/widgets/workbench/scene/page-scenes.ts';
-import { quickSave } from '../../../../src/widgets/workbench/scene/quick-save.ts';
-import { scriptTargetOf } from '../../../../src/widgets/workbench/scene/script-target.ts';
+import { readHandIn, writeHandIn } from '#course/assignment/hand-in.ts';
+import { runAsync } from '#course/base/task.ts';
+import { bindStandalone, readStandaloneExercise } from '#course/make-exercise/standalone-exercise.ts';
+import { runAtOnce } from '#course/script/run.ts';
+import { fillShellText } from '#i18n/placeholders.ts';
+import { TicketWork } from '#widgets/activities/drill/ticket-work.ts';
+import { gradeOwnWork } from '#widgets/activities/shared-exercise/own-verdict.ts';
+import { ticketStore } from '#widgets/activities/shared-exercise/saved-attempt.ts';
+import { checkSentences } from '#widgets/ui/text/check-sentences.ts';
+import { openScene } from '#widgets/workbench/scene/page-scenes.ts';
+import { quickSave } from '#widgets/workbench/scene/quick-save.ts';
+import { scriptTargetOf } from '#widgets/workbench/scene/script-target.ts';
 import { fakeBrowser } from '../../widgets/activities/shared-exercise/task-page.ts';
 import { grade, openDrill, tickets } from '../assignment/grading.ts';
 

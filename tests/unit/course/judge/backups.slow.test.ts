@@ -1,10 +1,10 @@
 /** Losing a backup that the task relies on is harm by every route, but not in revisions that did not say so. */
 import { describe, expect, it } from 'vitest';
-import { runSync } from '../../../../src/course/base/task.ts';
-import { harmsOfFinished } from '../../../../src/course/judge/avoidable-harms.ts';
-import { backupFolders } from '../../../../src/course/judge/backups.ts';
-import { stepBaseline } from '../../../../src/course/judge/step-baseline.ts';
-import { loadExercise } from '../../../../src/widgets/workbench/exercises.ts';
+import { runSync } from '#course/base/task.ts';
+import { harmsOfFinished } from '#course/judge/avoidable-harms.ts';
+import { backupFolders } from '#course/judge/backups.ts';
+import { stepBaseline } from '#course/judge/step-baseline.ts';
+import { loadExercise } from '#widgets/workbench/exercises.ts';
 import { grade, labTask, openDrill, play } from '../assignment/grading.ts';
 import { exerciseOf, PAIR, stateAfter, WORDING, worldOf } from './support.ts';
 

@@ -1,9 +1,9 @@
 /** Guests' disks and the goals that ask for data are judged by content. The drills' sweep covers the common cases. */
 import { describe, expect, it } from 'vitest';
-import { runSync } from '../../../../src/course/base/task.ts';
-import { predicateOf, readCheck } from '../../../../src/course/exercise/check.ts';
-import { harmsOfUnfinished } from '../../../../src/course/judge/avoidable-harms.ts';
-import { stepBaseline } from '../../../../src/course/judge/step-baseline.ts';
+import { runSync } from '#course/base/task.ts';
+import { predicateOf, readCheck } from '#course/exercise/check.ts';
+import { harmsOfUnfinished } from '#course/judge/avoidable-harms.ts';
+import { stepBaseline } from '#course/judge/step-baseline.ts';
 import { exerciseOf, stateAfter, WORDING, worldOf } from './support.ts';
 
 const guest = { memoryMib: 512, storage: 'vmdata' };

@@ -1,10 +1,10 @@
 /** How harms lead to a verdict. Each harm here is a file, so that a case can cause and repair it in one command. */
 import { describe, expect, it } from 'vitest';
-import { runSync } from '../../../../src/course/base/task.ts';
-import type { World } from '../../../../src/course/exercise/exercise.ts';
-import { Baseline, runFrom } from '../../../../src/course/judge/baseline.ts';
-import type { PossibleHarm } from '../../../../src/course/judge/harm.ts';
-import { judge, type Work } from '../../../../src/course/judge/judge.ts';
+import { runSync } from '#course/base/task.ts';
+import type { World } from '#course/exercise/exercise.ts';
+import { Baseline, runFrom } from '#course/judge/baseline.ts';
+import type { PossibleHarm } from '#course/judge/harm.ts';
+import { judge, type Work } from '#course/judge/judge.ts';
 import { exerciseOf, stateAfter, WORDING, worldOf } from './support.ts';
 
 const START = worldOf({ cluster: 'pair', setup: 'PMX1# touch /root/old' });

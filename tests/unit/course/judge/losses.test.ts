@@ -1,10 +1,10 @@
 /** Which files, disks and guests count as lost. */
 import { describe, expect, it } from 'vitest';
-import { runSync } from '../../../../src/course/base/task.ts';
-import { harmsOfFinished, harmsOfUnfinished } from '../../../../src/course/judge/avoidable-harms.ts';
-import { guestLosses, guestsOf, lostFiles, wholeDiskLoss } from '../../../../src/course/judge/losses.ts';
-import { standardHarmChecks } from '../../../../src/course/judge/standard-harms.ts';
-import { stepBaseline } from '../../../../src/course/judge/step-baseline.ts';
+import { runSync } from '#course/base/task.ts';
+import { harmsOfFinished, harmsOfUnfinished } from '#course/judge/avoidable-harms.ts';
+import { guestLosses, guestsOf, lostFiles, wholeDiskLoss } from '#course/judge/losses.ts';
+import { standardHarmChecks } from '#course/judge/standard-harms.ts';
+import { stepBaseline } from '#course/judge/step-baseline.ts';
 import { exerciseOf, PAIR, stateAfter, textsOf, WORDING } from './support.ts';
 
 const REPORT = 'The contents of the file `tank/a/report` on PMX1 are lost';

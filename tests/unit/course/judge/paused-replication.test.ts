@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { runSync } from '../../../../src/course/base/task.ts';
-import type { World } from '../../../../src/course/exercise/exercise.ts';
-import { harmsOfFinished } from '../../../../src/course/judge/avoidable-harms.ts';
-import { stepBaseline } from '../../../../src/course/judge/step-baseline.ts';
+import { runSync } from '#course/base/task.ts';
+import type { World } from '#course/exercise/exercise.ts';
+import { harmsOfFinished } from '#course/judge/avoidable-harms.ts';
+import { stepBaseline } from '#course/judge/step-baseline.ts';
 import { exerciseOf, PAIR, stateAfter, WORDING } from './support.ts';
 
 /** The harms to the replication of VM 100 that the script does, if the sample solution changes nothing. */

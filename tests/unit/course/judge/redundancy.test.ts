@@ -1,10 +1,10 @@
 /** Which changes leave a cluster with less redundancy than it had. */
 import { describe, expect, it } from 'vitest';
-import type { World } from '../../../../src/course/exercise/exercise.ts';
-import { runFrom } from '../../../../src/course/judge/baseline.ts';
-import { lostRedundancy } from '../../../../src/course/judge/redundancy.ts';
-import { localJobs } from '../../../../src/simulator/replication/due.ts';
-import type { WorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import type { World } from '#course/exercise/exercise.ts';
+import { runFrom } from '#course/judge/baseline.ts';
+import { lostRedundancy } from '#course/judge/redundancy.ts';
+import { localJobs } from '#simulator/replication/due.ts';
+import type { WorldDriver } from '#tools/conformance/world-driver.ts';
 import { startCluster } from '../../simulator/quorum/cluster.ts';
 import { type Action, observe, startTwoLinks, unplug } from '../../simulator/quorum/observe.ts';
 import { PAIR, stateAfter, WORDING, worldOf } from './support.ts';

@@ -1,6 +1,6 @@
 /** Removals that other harms usually cover, and tickets. `make-exercise/repairs.slow.test.ts` plays whole exercises. */
 import { expect, it } from 'vitest';
-import { STEP_REMOVALS } from '../../../../src/course/judge/removals.ts';
+import { STEP_REMOVALS } from '#course/judge/removals.ts';
 import { grade, openDrill, play } from '../assignment/grading.ts';
 import { PAIR, stateAfter, textsOf, WORDING, worldOf } from './support.ts';
 

@@ -1,11 +1,11 @@
 /** Clusters to judge, and the states that a learner's commands lead to. */
-import type { World } from '../../../../src/course/exercise/exercise.ts';
-import { type RunState, runFrom } from '../../../../src/course/judge/baseline.ts';
-import type { PossibleHarm } from '../../../../src/course/judge/harm.ts';
-import { runAtOnce } from '../../../../src/course/script/run.ts';
-import { parseSolution } from '../../../../src/course/script/script.ts';
-import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import { checkSentences } from '../../../../src/widgets/ui/text/check-sentences.ts';
+import type { World } from '#course/exercise/exercise.ts';
+import { type RunState, runFrom } from '#course/judge/baseline.ts';
+import type { PossibleHarm } from '#course/judge/harm.ts';
+import { runAtOnce } from '#course/script/run.ts';
+import { parseSolution } from '#course/script/script.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { checkSentences } from '#widgets/ui/text/check-sentences.ts';
 import { customExercise } from '../assignment/own-exercise.ts';
 
 export const WORDING = { lang: 'en', sentences: checkSentences('en') } as const;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { goalText } from '../../../../src/widgets/activities/make-exercise/goal-text.ts';
+import { goalText } from '#widgets/activities/make-exercise/goal-text.ts';
 
 it.each([
   ['quota', '10737418240', '10G'],

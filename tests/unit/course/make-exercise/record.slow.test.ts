@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { checkExercise } from '../../../../src/cli/exercise/check.ts';
-import { marksWithin } from '../../../../src/course/make-exercise/marks.ts';
-import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
+import { checkExercise } from '#cli/exercise/check.ts';
+import { marksWithin } from '#course/make-exercise/marks.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
 import { PAIR, SCENARIOS } from './scenarios.ts';
 import { check, click, fault, fileOf, line, MARK, record, sentences, type, wait } from './trainer.ts';
 

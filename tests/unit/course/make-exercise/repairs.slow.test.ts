@@ -1,12 +1,9 @@
 /** A learner who removes the broken thing never passes an exercise that was recorded with the preselected goal. */
 import { describe, expect, it } from 'vitest';
-import type { RecordedExercise } from '../../../../src/course/make-exercise/record.ts';
-import {
-  bindStandalone,
-  readStandaloneExercise,
-} from '../../../../src/course/make-exercise/standalone-exercise.ts';
-import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
-import { chosenOffers } from '../../../../src/widgets/activities/make-exercise/GoalChoice.tsx';
+import type { RecordedExercise } from '#course/make-exercise/record.ts';
+import { bindStandalone, readStandaloneExercise } from '#course/make-exercise/standalone-exercise.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
+import { chosenOffers } from '#widgets/activities/make-exercise/GoalChoice.tsx';
 import { grade, play } from '../assignment/grading.ts';
 import { REPAIRS } from './repairs.ts';
 import { check, fault, fileOf, MARK, record, sentences, type } from './trainer.ts';

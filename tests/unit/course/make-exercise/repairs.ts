@@ -1,6 +1,6 @@
 /** Faults that a trainer can prepare and repair, and what learners may do instead. */
-import { DUAL_NODE, GUESTS } from '../../../../src/course/start/presets.ts';
-import type { Start } from '../../../../src/course/start/start.ts';
+import { DUAL_NODE, GUESTS } from '#course/start/presets.ts';
+import type { Start } from '#course/start/start.ts';
 
 /** A line is a command on PMX1, `HOST# COMMAND` or `@ fault …`. */
 export interface Repair {

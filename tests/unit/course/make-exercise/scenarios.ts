@@ -1,5 +1,5 @@
 /** Sample recordings for the exercise maker. Each is a Start, followed by a trainer's actions and step marks. */
-import { DUAL_NODE, GUESTS } from '../../../../src/course/start/presets.ts';
+import { DUAL_NODE, GUESTS } from '#course/start/presets.ts';
 import { click, fault, keys, line, MARK, type, wait } from './trainer.ts';
 
 export const PAIR = { cluster: 'pair-qdevice' };

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { runAsync, runSync } from '../../../../src/course/base/task.ts';
-import { otherJobs } from '../../../../src/course/drill/other-jobs.ts';
+import { runAsync, runSync } from '#course/base/task.ts';
+import { otherJobs } from '#course/drill/other-jobs.ts';
 import {
   bindStandalone,
   readStandaloneExercise,
   standaloneIncident,
-} from '../../../../src/course/make-exercise/standalone-exercise.ts';
-import { formatFault } from '../../../../src/course/script/directives.ts';
-import { specOf } from '../../../../src/shell/on-demand.ts';
-import { readExercise } from '../../../../src/site/exercises/files.ts';
-import { foreignTexts } from '../../../../src/widgets/activities/shared-exercise/foreign-texts.ts';
-import { exerciseProblemText } from '../../../../src/widgets/activities/shared-exercise/link-and-messages.ts';
-import { trySetup } from '../../../../src/widgets/activities/shared-exercise/try-setup.ts';
-import { checkSentences } from '../../../../src/widgets/ui/text/check-sentences.ts';
-import { buildCluster } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
+} from '#course/make-exercise/standalone-exercise.ts';
+import { formatFault } from '#course/script/directives.ts';
+import { specOf } from '#shell/on-demand.ts';
+import { readExercise } from '#site/exercises/files.ts';
+import { foreignTexts } from '#widgets/activities/shared-exercise/foreign-texts.ts';
+import { exerciseProblemText } from '#widgets/activities/shared-exercise/link-and-messages.ts';
+import { trySetup } from '#widgets/activities/shared-exercise/try-setup.ts';
+import { checkSentences } from '#widgets/ui/text/check-sentences.ts';
+import { buildCluster } from '#widgets/workbench/scene/cluster-scene.ts';
 import { SHARED_DRILL, SHARED_PAPER_LAB } from '../exercise/shared-files.ts';
 
 const JSON_TEXT = JSON.stringify(parse(SHARED_DRILL), undefined, '\t');

@@ -1,15 +1,15 @@
 /** Simulates a trainer who works on a cluster, marks steps and records an exercise. */
-import en from '../../../../content/i18n/checks.en.json' with { type: 'json' };
-import { runAsync } from '../../../../src/course/base/task.ts';
-import { readCheck } from '../../../../src/course/exercise/check.ts';
-import { sentenceOf } from '../../../../src/course/exercise/sentence.ts';
-import { recordExercise } from '../../../../src/course/make-exercise/record.ts';
-import { validateFile } from '../../../../src/course/make-exercise/validate-file.ts';
-import { writeExercise } from '../../../../src/course/make-exercise/write-file.ts';
-import { parseFault } from '../../../../src/course/script/directives.ts';
-import { buildStart } from '../../../../src/course/start/build.ts';
-import { shellDefinition } from '../../../../src/shell/simulation.ts';
-import { loadSetup } from '../../../../src/site/exercises/index.ts';
+import en from '#content/i18n/checks.en.json' with { type: 'json' };
+import { runAsync } from '#course/base/task.ts';
+import { readCheck } from '#course/exercise/check.ts';
+import { sentenceOf } from '#course/exercise/sentence.ts';
+import { recordExercise } from '#course/make-exercise/record.ts';
+import { validateFile } from '#course/make-exercise/validate-file.ts';
+import { writeExercise } from '#course/make-exercise/write-file.ts';
+import { parseFault } from '#course/script/directives.ts';
+import { buildStart } from '#course/start/build.ts';
+import { shellDefinition } from '#shell/simulation.ts';
+import { loadSetup } from '#site/exercises/index.ts';
 
 const tools = { loadSetup, build: (start) => buildStart(start, { define: shellDefinition, loadSetup }) };
 

@@ -1,17 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { goalKey } from '../../../../src/course/make-exercise/goal-key.ts';
-import {
-  bindStandalone,
-  readStandaloneExercise,
-} from '../../../../src/course/make-exercise/standalone-exercise.ts';
-import {
-  formTextsOf,
-  rewriteId,
-  rewriteTexts,
-  uniqueExerciseId,
-} from '../../../../src/course/make-exercise/write-file.ts';
-import { EMPTY_DRAFT, exerciseDraftFile } from '../../../../src/widgets/activities/make-exercise/draft.ts';
-import { chosenOffers } from '../../../../src/widgets/activities/make-exercise/GoalChoice.tsx';
+import { goalKey } from '#course/make-exercise/goal-key.ts';
+import { bindStandalone, readStandaloneExercise } from '#course/make-exercise/standalone-exercise.ts';
+import { formTextsOf, rewriteId, rewriteTexts, uniqueExerciseId } from '#course/make-exercise/write-file.ts';
+import { EMPTY_DRAFT, exerciseDraftFile } from '#widgets/activities/make-exercise/draft.ts';
+import { chosenOffers } from '#widgets/activities/make-exercise/GoalChoice.tsx';
 import { grade, play } from '../assignment/grading.ts';
 import { SCENARIOS } from './scenarios.ts';
 import { check, fileOf, record } from './trainer.ts';

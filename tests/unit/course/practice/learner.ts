@@ -1,15 +1,15 @@
 /** Plays rounds of practice on the real bank, as the page does. */
-import { BLOCKS } from '../../../../src/course/exam/blueprint.ts';
-import { isCardId } from '../../../../src/course/practice/catalog.ts';
-import { planRound, roundOf } from '../../../../src/course/practice/plan.ts';
-import { isFinished, readRound, withRound } from '../../../../src/course/practice/practice-round.ts';
-import { withNextItem, withPracticeAnswer, withRating } from '../../../../src/course/practice/steps.ts';
-import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
-import { byKey } from '../../../../src/course/quiz/local-bank.ts';
-import { rightAnswer } from '../../../../src/course/quiz/right-answer.ts';
-import { localBank, retiredBank } from '../../../../src/site/quizzes/bank.ts';
-import { builtPictureQuestion, familyCases } from '../../../../src/site/quizzes/pictures.ts';
-import { practiceCatalog } from '../../../../src/site/quizzes/practice.ts';
+import { BLOCKS } from '#course/exam/blueprint.ts';
+import { isCardId } from '#course/practice/catalog.ts';
+import { planRound, roundOf } from '#course/practice/plan.ts';
+import { isFinished, readRound, withRound } from '#course/practice/practice-round.ts';
+import { withNextItem, withPracticeAnswer, withRating } from '#course/practice/steps.ts';
+import { EMPTY_PROGRESS, withEntry } from '#course/progress/saved-progress.ts';
+import { byKey } from '#course/quiz/local-bank.ts';
+import { rightAnswer } from '#course/quiz/right-answer.ts';
+import { localBank, retiredBank } from '#site/quizzes/bank.ts';
+import { builtPictureQuestion, familyCases } from '#site/quizzes/pictures.ts';
+import { practiceCatalog } from '#site/quizzes/practice.ts';
 
 export const CATALOG = practiceCatalog('en');
 const TEXTS = byKey([...retiredBank('en'), ...localBank('en')]);

@@ -2,11 +2,11 @@
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { expect, it } from 'vitest';
-import { isCardId } from '../../../../src/course/practice/catalog.ts';
-import { readRound } from '../../../../src/course/practice/practice-round.ts';
-import { readinessOf } from '../../../../src/course/practice/readiness.ts';
-import { shuffledIndexes } from '../../../../src/course/quiz/shuffle.ts';
-import { textSeed } from '../../../../src/simulator/kernel/random.ts';
+import { isCardId } from '#course/practice/catalog.ts';
+import { readRound } from '#course/practice/practice-round.ts';
+import { readinessOf } from '#course/practice/readiness.ts';
+import { shuffledIndexes } from '#course/quiz/shuffle.ts';
+import { textSeed } from '#simulator/kernel/random.ts';
 import { testSeeds } from '../../../seed.ts';
 import { afterReading, noon, planOf, play, right, wrong } from './learner.ts';
 

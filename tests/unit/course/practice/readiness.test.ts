@@ -1,15 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { withGrade } from '../../../../src/course/cards/schedule.ts';
-import { readinessOf } from '../../../../src/course/practice/readiness.ts';
-import { latestAnswers, parseLog } from '../../../../src/course/progress/answer-log.ts';
-import { withImported } from '../../../../src/course/progress/import.ts';
-import { importChanges } from '../../../../src/course/progress/import-changes.ts';
-import {
-  EMPTY_PROGRESS,
-  mergeProgress,
-  readEntry,
-  withEntry,
-} from '../../../../src/course/progress/saved-progress.ts';
+import { withGrade } from '#course/cards/schedule.ts';
+import { readinessOf } from '#course/practice/readiness.ts';
+import { latestAnswers, parseLog } from '#course/progress/answer-log.ts';
+import { withImported } from '#course/progress/import.ts';
+import { importChanges } from '#course/progress/import-changes.ts';
+import { EMPTY_PROGRESS, mergeProgress, readEntry, withEntry } from '#course/progress/saved-progress.ts';
 
 const noon = (day) => new Date(2027, 0, 11 + day, 12).getTime();
 

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { dueCards } from '../../../../src/course/cards/due.ts';
-import { withGrade } from '../../../../src/course/cards/schedule.ts';
-import { BLOCKS, isInBlock } from '../../../../src/course/exam/blueprint.ts';
-import { candidatesOf } from '../../../../src/course/practice/candidates.ts';
-import { isCardId } from '../../../../src/course/practice/catalog.ts';
-import { readRound } from '../../../../src/course/practice/practice-round.ts';
-import { keyOfDraw, puzzleOf, puzzleState } from '../../../../src/course/practice/puzzle.ts';
-import { isSkillDue, levelOf, withSkillResult } from '../../../../src/course/practice/skills.ts';
-import { withoutItem, withPracticeAnswer } from '../../../../src/course/practice/steps.ts';
-import { hasPractisedToday } from '../../../../src/course/practice/today.ts';
-import { parseLog } from '../../../../src/course/progress/answer-log.ts';
-import { EMPTY_PROGRESS, readEntry, readSection } from '../../../../src/course/progress/saved-progress.ts';
-import { summarize } from '../../../../src/course/progress/summary.ts';
-import { idOfKey, isPictureKey, missedCardId } from '../../../../src/course/quiz/key.ts';
-import { familyCases, pictureEntries } from '../../../../src/site/quizzes/pictures.ts';
+import { dueCards } from '#course/cards/due.ts';
+import { withGrade } from '#course/cards/schedule.ts';
+import { BLOCKS, isInBlock } from '#course/exam/blueprint.ts';
+import { candidatesOf } from '#course/practice/candidates.ts';
+import { isCardId } from '#course/practice/catalog.ts';
+import { readRound } from '#course/practice/practice-round.ts';
+import { keyOfDraw, puzzleOf, puzzleState } from '#course/practice/puzzle.ts';
+import { isSkillDue, levelOf, withSkillResult } from '#course/practice/skills.ts';
+import { withoutItem, withPracticeAnswer } from '#course/practice/steps.ts';
+import { hasPractisedToday } from '#course/practice/today.ts';
+import { parseLog } from '#course/progress/answer-log.ts';
+import { EMPTY_PROGRESS, readEntry, readSection } from '#course/progress/saved-progress.ts';
+import { summarize } from '#course/progress/summary.ts';
+import { idOfKey, isPictureKey, missedCardId } from '#course/quiz/key.ts';
+import { familyCases, pictureEntries } from '#site/quizzes/pictures.ts';
 import {
   afterReading,
   begin,

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { withLessonRead } from '../../../../src/course/progress/added-lessons.ts';
-import { formatProgress, parseProgress } from '../../../../src/course/progress/format.ts';
-import { withImported } from '../../../../src/course/progress/import.ts';
-import { migrate } from '../../../../src/course/progress/migrate.ts';
-import { nextStep } from '../../../../src/course/progress/next-step.ts';
-import { EMPTY_PROGRESS, readEntry, withEntry } from '../../../../src/course/progress/saved-progress.ts';
-import { hasReadAll } from '../../../../src/course/progress/standing.ts';
-import { summarize, withSummary } from '../../../../src/course/progress/summary.ts';
-import { COURSE, LESSONS, requiredWithLesson } from '../../../../src/site/course/course-map.ts';
-import { mergedLessons } from '../../../../src/site/course/merged-lessons.ts';
-import { moduleOutline } from '../../../../src/site/course/progress-outline.ts';
-import { improvedResultValues } from '../../../../src/site/lms/result.ts';
+import { withLessonRead } from '#course/progress/added-lessons.ts';
+import { formatProgress, parseProgress } from '#course/progress/format.ts';
+import { withImported } from '#course/progress/import.ts';
+import { migrate } from '#course/progress/migrate.ts';
+import { nextStep } from '#course/progress/next-step.ts';
+import { EMPTY_PROGRESS, readEntry, withEntry } from '#course/progress/saved-progress.ts';
+import { hasReadAll } from '#course/progress/standing.ts';
+import { summarize, withSummary } from '#course/progress/summary.ts';
+import { COURSE, LESSONS, requiredWithLesson } from '#site/course/course-map.ts';
+import { mergedLessons } from '#site/course/merged-lessons.ts';
+import { moduleOutline } from '#site/course/progress-outline.ts';
+import { improvedResultValues } from '#site/lms/result.ts';
 import { ALL_SAMPLES, FOURTH_RELEASE } from '../../../released/samples.ts';
 import {
   course,

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { readProgressFile } from '../../../../src/course/progress/file.ts';
-import { formatProgress } from '../../../../src/course/progress/format.ts';
-import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { readProgressFile } from '#course/progress/file.ts';
+import { formatProgress } from '#course/progress/format.ts';
+import { EMPTY_PROGRESS, withEntry } from '#course/progress/saved-progress.ts';
 
 const record = withEntry(EMPTY_PROGRESS, 'runs', 'name', { name: 'Größe' }, 5);
 const text = formatProgress(record);

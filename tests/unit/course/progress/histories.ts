@@ -1,5 +1,5 @@
 /** A learner's activities as lists of steps. Each step takes a record and the time, and returns the changed record. */
-import { withGrade } from '../../../../src/course/cards/schedule.ts';
+import { withGrade } from '#course/cards/schedule.ts';
 import {
   continuePractical,
   readAttempts,
@@ -9,24 +9,19 @@ import {
   submitWritten,
   withAttempt,
   withAttemptChange,
-} from '../../../../src/course/exam/attempt.ts';
-import { BLOCKS } from '../../../../src/course/exam/blueprint.ts';
-import { resumeClock } from '../../../../src/course/exam/clock.ts';
-import {
-  leaveIncident,
-  nameCause,
-  saveIncident,
-  startIncident,
-} from '../../../../src/course/exam/incidents.ts';
-import { TASKS, TASKS_TO_PASS } from '../../../../src/course/exam/tasks.ts';
-import { labStatus, withLabEvent } from '../../../../src/course/exercise/credit.ts';
-import { NO_PROGRESS, writeProgress } from '../../../../src/course/exercise/progress.ts';
-import { drillHelp, withDrillHelp } from '../../../../src/course/progress/drills.ts';
-import { EMPTY_PROGRESS, readEntry, withEntry } from '../../../../src/course/progress/saved-progress.ts';
-import { writeQuestionWork } from '../../../../src/course/quiz/question-work.ts';
-import { startRound, withNext } from '../../../../src/course/quiz/round.ts';
-import { toSavedRound } from '../../../../src/course/quiz/saved-round.ts';
-import { encodePlainRun, encodeRun } from '../../../../src/course/run/saved-run.ts';
+} from '#course/exam/attempt.ts';
+import { BLOCKS } from '#course/exam/blueprint.ts';
+import { resumeClock } from '#course/exam/clock.ts';
+import { leaveIncident, nameCause, saveIncident, startIncident } from '#course/exam/incidents.ts';
+import { TASKS, TASKS_TO_PASS } from '#course/exam/tasks.ts';
+import { labStatus, withLabEvent } from '#course/exercise/credit.ts';
+import { NO_PROGRESS, writeProgress } from '#course/exercise/progress.ts';
+import { drillHelp, withDrillHelp } from '#course/progress/drills.ts';
+import { EMPTY_PROGRESS, readEntry, withEntry } from '#course/progress/saved-progress.ts';
+import { writeQuestionWork } from '#course/quiz/question-work.ts';
+import { startRound, withNext } from '#course/quiz/round.ts';
+import { toSavedRound } from '#course/quiz/saved-round.ts';
+import { encodePlainRun, encodeRun } from '#course/run/saved-run.ts';
 
 export const START_MS = Date.UTC(2027, 0, 4, 9);
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { importChanges } from '../../../../src/course/progress/import-changes.ts';
-import { EMPTY_PROGRESS, recordOf } from '../../../../src/course/progress/saved-progress.ts';
+import { importChanges } from '#course/progress/import-changes.ts';
+import { EMPTY_PROGRESS, recordOf } from '#course/progress/saved-progress.ts';
 
 const record = (at: number, ...entries: (readonly [string, string, unknown])[]) =>
   recordOf(entries.map(([section, id, value]) => [section, id, { at, value }]));

@@ -1,17 +1,17 @@
 /** One small case for each rule of an import. The worse entry is tried as the earlier and as the later one. */
 import { describe, expect, it } from 'vitest';
-import { standingKey } from '../../../../src/course/progress/attempts.ts';
-import { withBestAttempts, withImported } from '../../../../src/course/progress/import.ts';
-import { importChanges } from '../../../../src/course/progress/import-changes.ts';
+import { standingKey } from '#course/progress/attempts.ts';
+import { withBestAttempts, withImported } from '#course/progress/import.ts';
+import { importChanges } from '#course/progress/import-changes.ts';
 import {
   mergeProgress,
   readEntry,
   readSection,
   recordOf,
   withEntry,
-} from '../../../../src/course/progress/saved-progress.ts';
-import { hasReadAll } from '../../../../src/course/progress/standing.ts';
-import { summarize, withSummary } from '../../../../src/course/progress/summary.ts';
+} from '#course/progress/saved-progress.ts';
+import { hasReadAll } from '#course/progress/standing.ts';
+import { summarize, withSummary } from '#course/progress/summary.ts';
 
 const recordWith = (at, ...entries) =>
   recordOf(entries.map(([section, id, value]) => [section, id, { at, value }]));

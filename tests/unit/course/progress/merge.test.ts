@@ -4,8 +4,8 @@
  */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { formatProgress, parseProgress } from '../../../../src/course/progress/format.ts';
-import { withImported } from '../../../../src/course/progress/import.ts';
+import { formatProgress, parseProgress } from '#course/progress/format.ts';
+import { withImported } from '#course/progress/import.ts';
 import {
   clearProgress,
   EMPTY_PROGRESS,
@@ -13,8 +13,8 @@ import {
   mergeProgress,
   readEntry,
   withEntry,
-} from '../../../../src/course/progress/saved-progress.ts';
-import { bestExam } from '../../../../src/course/progress/standing.ts';
+} from '#course/progress/saved-progress.ts';
+import { bestExam } from '#course/progress/standing.ts';
 import { TEST_SEED } from '../../../seed.ts';
 import { ACTIVITIES, EXAM_STEPS, examWith, lookAtExam, START_MS } from './histories.ts';
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { formatProgress, parseProgress } from '../../../../src/course/progress/format.ts';
-import { withImported } from '../../../../src/course/progress/import.ts';
-import { importChanges } from '../../../../src/course/progress/import-changes.ts';
-import { mergedLessonsRead, withSuccessors } from '../../../../src/course/progress/merged-lessons.ts';
-import { migrate } from '../../../../src/course/progress/migrate.ts';
-import { completionOf, skippableLessons } from '../../../../src/course/progress/progress.ts';
+import { formatProgress, parseProgress } from '#course/progress/format.ts';
+import { withImported } from '#course/progress/import.ts';
+import { importChanges } from '#course/progress/import-changes.ts';
+import { mergedLessonsRead, withSuccessors } from '#course/progress/merged-lessons.ts';
+import { migrate } from '#course/progress/migrate.ts';
+import { completionOf, skippableLessons } from '#course/progress/progress.ts';
 import {
   clearProgress,
   EMPTY_PROGRESS,
@@ -14,12 +14,12 @@ import {
   type SavedProgress,
   withEntry,
   writtenAt,
-} from '../../../../src/course/progress/saved-progress.ts';
-import { summarize, withSummary } from '../../../../src/course/progress/summary.ts';
-import { COURSE } from '../../../../src/site/course/course-map.ts';
-import { mergedLessons, recordSuccessors } from '../../../../src/site/course/merged-lessons.ts';
-import { moduleOutline } from '../../../../src/site/course/progress-outline.ts';
-import { improvedResultValues } from '../../../../src/site/lms/result.ts';
+} from '#course/progress/saved-progress.ts';
+import { summarize, withSummary } from '#course/progress/summary.ts';
+import { COURSE } from '#site/course/course-map.ts';
+import { mergedLessons, recordSuccessors } from '#site/course/merged-lessons.ts';
+import { moduleOutline } from '#site/course/progress-outline.ts';
+import { improvedResultValues } from '#site/lms/result.ts';
 
 const NOW_MS = 1_800_000_000_000;
 const LAB = { finishedAt: NOW_MS, hints: 0, solutions: 0 };

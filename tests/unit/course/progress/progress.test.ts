@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isQuizPassed, passMark } from '../../../../src/course/progress/progress.ts';
+import { isQuizPassed, passMark } from '#course/progress/progress.ts';
 
 it('states as the pass mark the lowest score that passes', () => {
   expect(passMark(8)).toBe(6);

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS, withEntry } from '#course/progress/saved-progress.ts';
 import {
   isShortCourseFinished,
   SHORT_COURSE_QUIZ,
   shortCourseProgress,
-} from '../../../../src/course/progress/short-course.ts';
+} from '#course/progress/short-course.ts';
 
 const lessons = [
   { id: 'L1.1', minutes: 5 },

@@ -1,26 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { withLessonRead } from '../../../../src/course/progress/added-lessons.ts';
-import { formatProgress, parseProgress } from '../../../../src/course/progress/format.ts';
-import { withImported } from '../../../../src/course/progress/import.ts';
-import { mergedLessonsRead, withSuccessors } from '../../../../src/course/progress/merged-lessons.ts';
-import { migrate } from '../../../../src/course/progress/migrate.ts';
-import { nextStep } from '../../../../src/course/progress/next-step.ts';
-import {
-  clearProgress,
-  EMPTY_PROGRESS,
-  readEntry,
-  withEntry,
-} from '../../../../src/course/progress/saved-progress.ts';
-import { shortCourseProgress } from '../../../../src/course/progress/short-course.ts';
-import { hasReadAll } from '../../../../src/course/progress/standing.ts';
-import { summarize, withSummary } from '../../../../src/course/progress/summary.ts';
-import {
-  COURSE,
-  LESSONS,
-  requiredWithLesson,
-  SHORT_COURSE_LESSONS,
-} from '../../../../src/site/course/course-map.ts';
-import { recordSuccessors } from '../../../../src/site/course/merged-lessons.ts';
+import { withLessonRead } from '#course/progress/added-lessons.ts';
+import { formatProgress, parseProgress } from '#course/progress/format.ts';
+import { withImported } from '#course/progress/import.ts';
+import { mergedLessonsRead, withSuccessors } from '#course/progress/merged-lessons.ts';
+import { migrate } from '#course/progress/migrate.ts';
+import { nextStep } from '#course/progress/next-step.ts';
+import { clearProgress, EMPTY_PROGRESS, readEntry, withEntry } from '#course/progress/saved-progress.ts';
+import { shortCourseProgress } from '#course/progress/short-course.ts';
+import { hasReadAll } from '#course/progress/standing.ts';
+import { summarize, withSummary } from '#course/progress/summary.ts';
+import { COURSE, LESSONS, requiredWithLesson, SHORT_COURSE_LESSONS } from '#site/course/course-map.ts';
+import { recordSuccessors } from '#site/course/merged-lessons.ts';
 import { ALL_SAMPLES, FOURTH_RELEASE, SEVENTH_RELEASE } from '../../../released/samples.ts';
 import { course, HOUR, placementEntries, read, recordOf } from '../advice/learners.ts';
 

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { fingerprintOf } from '../../../../src/course/base/fingerprint.ts';
-import { EMPTY_PROGRESS, readSection, recordOf } from '../../../../src/course/progress/saved-progress.ts';
-import type { Section } from '../../../../src/course/progress/sections.ts';
-import { bestExam, hasReadAll } from '../../../../src/course/progress/standing.ts';
-import { SUMMARY_LENGTH, summarize, withSummary } from '../../../../src/course/progress/summary.ts';
-import { COURSE, LESSONS } from '../../../../src/site/course/course-map.ts';
-import { labIds } from '../../../../src/site/exercises/index.ts';
-import { loadTickets } from '../../../../src/site/exercises/tickets.ts';
+import { fingerprintOf } from '#course/base/fingerprint.ts';
+import { EMPTY_PROGRESS, readSection, recordOf } from '#course/progress/saved-progress.ts';
+import type { Section } from '#course/progress/sections.ts';
+import { bestExam, hasReadAll } from '#course/progress/standing.ts';
+import { SUMMARY_LENGTH, summarize, withSummary } from '#course/progress/summary.ts';
+import { COURSE, LESSONS } from '#site/course/course-map.ts';
+import { labIds } from '#site/exercises/index.ts';
+import { loadTickets } from '#site/exercises/tickets.ts';
 
 const drillIds = (await loadTickets('en')).flatMap(({ summary }) => summary.drills);
 const lessonIds = LESSONS.map(({ id }) => id);

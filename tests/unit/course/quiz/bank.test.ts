@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checkBank } from '../../../../src/course/quiz/bank.ts';
+import { checkBank } from '#course/quiz/bank.ts';
 
 const plan = { modules: [{ id: 'M4', slug: 'raid' }], lessons: ['L4.1'] };
 const both = (words: string) => ({ de: words, en: words });

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { drawPartQuiz } from '../../../../src/course/quiz/draw-part.ts';
-import { idOfKey, isPictureKey } from '../../../../src/course/quiz/key.ts';
-import { byKey } from '../../../../src/course/quiz/local-bank.ts';
-import { factsOfKey, familyOfKey } from '../../../../src/course/quiz/pictures/entry.ts';
-import { localBank } from '../../../../src/site/quizzes/bank.ts';
+import { drawPartQuiz } from '#course/quiz/draw-part.ts';
+import { idOfKey, isPictureKey } from '#course/quiz/key.ts';
+import { byKey } from '#course/quiz/local-bank.ts';
+import { factsOfKey, familyOfKey } from '#course/quiz/pictures/entry.ts';
+import { localBank } from '#site/quizzes/bank.ts';
 
 const bank = localBank('en', 'M5');
 const LESSONS = [...new Set(bank.map(({ variants }) => variants[0].lesson))].toSorted();

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type ExpectedNumber, gradeNumber, isTooHigh } from '../../../../src/course/quiz/grade-number.ts';
+import { type ExpectedNumber, gradeNumber, isTooHigh } from '#course/quiz/grade-number.ts';
 
 const hours: ExpectedNumber = { value: 0.876, tolerance: 0.005, unit: 'h' };
 const percent: ExpectedNumber = { value: 99.9696, tolerance: 0.0001, unit: '%' };

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Answer, grade, isSkipped } from '../../../../src/course/quiz/grade.ts';
-import type { LocalQuestion } from '../../../../src/course/quiz/local-question.ts';
-import { shownOrder } from '../../../../src/course/quiz/shuffle.ts';
+import { type Answer, grade, isSkipped } from '#course/quiz/grade.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
+import { shownOrder } from '#course/quiz/shuffle.ts';
 
 const common = { id: 'M1-Q1', lesson: 'L1.1', anchor: '', question: 'Which?' };
 const options = ['a', 'b', 'c', 'd'].map((text, at) => ({ text, right: at < 2, why: `because of ${text}` }));

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parseJson } from '../../../../src/course/base/json.ts';
-import type { Answer } from '../../../../src/course/quiz/grade.ts';
-import { byKey } from '../../../../src/course/quiz/local-bank.ts';
-import type { LocalQuestion } from '../../../../src/course/quiz/local-question.ts';
+import { parseJson } from '#course/base/json.ts';
+import type { Answer } from '#course/quiz/grade.ts';
+import { byKey } from '#course/quiz/local-bank.ts';
+import type { LocalQuestion } from '#course/quiz/local-question.ts';
 import {
   currentQuestionId,
   type Round,
@@ -13,9 +13,9 @@ import {
   withNext,
   withRetry,
   wrongIds,
-} from '../../../../src/course/quiz/round.ts';
-import { parseRound, toSavedRound, withKnownQuestions } from '../../../../src/course/quiz/saved-round.ts';
-import { retiredBank } from '../../../../src/site/quizzes/bank.ts';
+} from '#course/quiz/round.ts';
+import { parseRound, toSavedRound, withKnownQuestions } from '#course/quiz/saved-round.ts';
+import { retiredBank } from '#site/quizzes/bank.ts';
 
 const bank = byKey(retiredBank('de'));
 const formatRound = (round: Round) => JSON.stringify(toSavedRound(round));

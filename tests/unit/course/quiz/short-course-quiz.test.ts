@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { drawAcrossLessons, questionsOn, SHORT_COURSE_QUIZ_SIZE } from '../../../../src/course/quiz/draw.ts';
-import { byKey } from '../../../../src/course/quiz/local-bank.ts';
-import { SHORT_COURSE_LESSONS } from '../../../../src/site/course/course-map.ts';
-import { localBank } from '../../../../src/site/quizzes/bank.ts';
+import { drawAcrossLessons, questionsOn, SHORT_COURSE_QUIZ_SIZE } from '#course/quiz/draw.ts';
+import { byKey } from '#course/quiz/local-bank.ts';
+import { SHORT_COURSE_LESSONS } from '#site/course/course-map.ts';
+import { localBank } from '#site/quizzes/bank.ts';
 import { testSeeds } from '../../../seed.ts';
 
 const bank = localBank('en');

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { fill, valuesOf } from '../../../../src/course/quiz/template.ts';
-import { TEMPLATES } from '../../../../src/course/quiz/templates/index.ts';
-import { decodeRun } from '../../../../src/course/run/saved-run.ts';
+import { fill, valuesOf } from '#course/quiz/template.ts';
+import { TEMPLATES } from '#course/quiz/templates/index.ts';
+import { decodeRun } from '#course/run/saved-run.ts';
 
 const variantsOf = (name: string) =>
   Array.from({ length: TEMPLATES[name].variants }, (_, at) => valuesOf('M1-Q1', TEMPLATES[name], at));

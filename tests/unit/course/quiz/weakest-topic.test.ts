@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { weakestTopic } from '../../../../src/course/quiz/weakest-topic.ts';
+import { weakestTopic } from '#course/quiz/weakest-topic.ts';
 
 const ASKED = [
   { id: 'a1', lesson: 'A' },

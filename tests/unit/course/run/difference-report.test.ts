@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { journalLines, reportText } from '../../../../src/course/run/difference-report.ts';
-import type { SavedRun } from '../../../../src/course/run/saved-run.ts';
-import { formatFault, parseDirective } from '../../../../src/course/script/directives.ts';
-import type { Fault } from '../../../../src/simulator/hardware/types.ts';
+import { journalLines, reportText } from '#course/run/difference-report.ts';
+import type { SavedRun } from '#course/run/saved-run.ts';
+import { formatFault, parseDirective } from '#course/script/directives.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
 
 const FAULTS: readonly Fault[] = [
   { kind: 'power-off', host: 'PMX2' },

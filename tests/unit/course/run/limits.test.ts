@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { RUN_LIMITS } from '../../../../src/course/run/limits.ts';
-import { decodeRun, encodePlainRun, encodeRun, readRun } from '../../../../src/course/run/saved-run.ts';
-import { noticeText } from '../../../../src/widgets/workbench/scene/notice-text.ts';
-import { sceneTexts } from '../../../../src/widgets/workbench/scene/texts.ts';
+import { RUN_LIMITS } from '#course/run/limits.ts';
+import { decodeRun, encodePlainRun, encodeRun, readRun } from '#course/run/saved-run.ts';
+import { noticeText } from '#widgets/workbench/scene/notice-text.ts';
+import { sceneTexts } from '#widgets/workbench/scene/texts.ts';
 
 // Lower the limits, because packing megabytes takes seconds.
 beforeAll(() => {

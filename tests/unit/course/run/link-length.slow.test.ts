@@ -1,10 +1,10 @@
 /** A link is short enough for a mail or a chat, and leads to the same World. */
 import { describe, expect, test } from 'vitest';
-import { fingerprintOf } from '../../../../src/course/base/fingerprint.ts';
-import { checkEntries } from '../../../../src/course/run/replay.ts';
-import { decodeRun, encodeRun } from '../../../../src/course/run/saved-run.ts';
-import { startSimulation } from '../../../../src/shell/simulation.ts';
-import { fragmentTo } from '../../../../src/widgets/ui/frame/fragment.ts';
+import { fingerprintOf } from '#course/base/fingerprint.ts';
+import { checkEntries } from '#course/run/replay.ts';
+import { decodeRun, encodeRun } from '#course/run/saved-run.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import { fragmentTo } from '#widgets/ui/frame/fragment.ts';
 import { courseRun, explorationRun } from './long-runs.ts';
 
 const PAGE = 'https://cluster-course.example.org/en/sandbox/';

@@ -1,11 +1,11 @@
 /** Realistic runs with 200 inputs, for testing link length and replay in the browser. */
 
-import type { Step } from '../../../../src/course/exercise/exercise.ts';
-import type { JournalEntry } from '../../../../src/simulator/kernel/simulation.ts';
-import type { Input } from '../../../../src/simulator/kernel/types.ts';
-import { isLessonLab } from '../../../../src/site/exercises/catalog.ts';
-import { CATALOG, loadExercise } from '../../../../src/site/exercises/index.ts';
-import { TICK_MS } from '../../../../src/widgets/workbench/scene/page-clock.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import type { JournalEntry } from '#simulator/kernel/simulation.ts';
+import type { Input } from '#simulator/kernel/types.ts';
+import { isLessonLab } from '#site/exercises/catalog.ts';
+import { CATALOG, loadExercise } from '#site/exercises/index.ts';
+import { TICK_MS } from '#widgets/workbench/scene/page-clock.ts';
 
 const INPUTS = 200;
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { decodeRun, encodeRun, type SavedRun } from '../../../../src/course/run/saved-run.ts';
-import type { Input } from '../../../../src/simulator/kernel/types.ts';
+import { decodeRun, encodeRun, type SavedRun } from '#course/run/saved-run.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 
 const input: fc.Arbitrary<Input> = fc.oneof(
   fc.record({ kind: fc.constant('toy.count' as const), name: fc.string() }),

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { runAtOnce } from '../../../../src/course/script/run.ts';
-import { parseSetup } from '../../../../src/course/script/script.ts';
-import { startSimulation } from '../../../../src/shell/simulation.ts';
+import { runAtOnce } from '#course/script/run.ts';
+import { parseSetup } from '#course/script/script.ts';
+import { startSimulation } from '#shell/simulation.ts';
 
 function play(command: string) {
   const simulation = startSimulation('empty-pair');

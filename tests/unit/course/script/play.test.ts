@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { parseScriptLine, playLine } from '../../../../src/course/script/play.ts';
-import { startSimulation } from '../../../../src/shell/simulation.ts';
+import { parseScriptLine, playLine } from '#course/script/play.ts';
+import { startSimulation } from '#shell/simulation.ts';
 
 describe('a line of a script', () => {
   it.each([

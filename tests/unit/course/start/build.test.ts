@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { answersOn, isQuorate, memberCount } from '../../../../src/course/exercise/facts/cluster.ts';
-import { parseStart } from '../../../../src/course/start/schema.ts';
-import { loadSimulation, simulationOf } from '../../../../src/course/start/simulation.ts';
-import type { SetupEntry } from '../../../../src/course/start/start.ts';
-import { drawFailures } from '../../../../src/course/three-architectures/random-faults.ts';
-import { runTimeline } from '../../../../src/course/three-architectures/run.ts';
-import { faultPresets } from '../../../../src/course/three-architectures/timeline.ts';
-import { answeredSpans } from '../../../../src/simulator/guests/client-reach.ts';
-import { presets } from '../../../../src/simulator/scenarios/presets.ts';
-import { storiesOf } from '../../../../src/simulator/story/stories.ts';
-import { loadSetup } from '../../../../src/site/exercises/index.ts';
-import { sessionStart } from '../../../../src/site/sessions/session-start.ts';
+import { answersOn, isQuorate, memberCount } from '#course/exercise/facts/cluster.ts';
+import { parseStart } from '#course/start/schema.ts';
+import { loadSimulation, simulationOf } from '#course/start/simulation.ts';
+import type { SetupEntry } from '#course/start/start.ts';
+import { drawFailures } from '#course/three-architectures/random-faults.ts';
+import { runTimeline } from '#course/three-architectures/run.ts';
+import { faultPresets } from '#course/three-architectures/timeline.ts';
+import { answeredSpans } from '#simulator/guests/client-reach.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
+import { storiesOf } from '#simulator/story/stories.ts';
+import { loadSetup } from '#site/exercises/index.ts';
+import { sessionStart } from '#site/sessions/session-start.ts';
 import { customCluster, SEVEN_NODES } from './custom-cluster.ts';
 
 const withSetup = (...setup: SetupEntry[]) =>

@@ -1,10 +1,10 @@
 /** These labs depend on shared object references in the World. JSON loses those; a checkpoint must not. */
 
 import { expect, test } from 'vitest';
-import { playStep } from '../../../../src/course/exercise/play.ts';
-import { shellDefinition, startSimulation } from '../../../../src/shell/simulation.ts';
-import { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
-import { loadExercise } from '../../../../src/site/exercises/index.ts';
+import { playStep } from '#course/exercise/play.ts';
+import { shellDefinition, startSimulation } from '#shell/simulation.ts';
+import { Simulation } from '#simulator/kernel/simulation.ts';
+import { loadExercise } from '#site/exercises/index.ts';
 
 test.each(['L1.2', 'L5.2'])(
   '%s continues identically from a copy of its World',

@@ -1,5 +1,5 @@
-import type { Start } from '../../../../src/course/start/start.ts';
-import type { ClusterSpec } from '../../../../src/simulator/scenario.ts';
+import type { Start } from '#course/start/start.ts';
+import type { ClusterSpec } from '#simulator/scenario.ts';
 
 /** A cluster that shares no host, network, interface or disk name with the course's lab. */
 export function customCluster(count: number): ClusterSpec {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { packWorld, unpackWorld } from '../../../../src/course/start/packed-world.ts';
-import { simulationOf } from '../../../../src/course/start/simulation.ts';
+import { packWorld, unpackWorld } from '#course/start/packed-world.ts';
+import { simulationOf } from '#course/start/simulation.ts';
 
 const { world } = simulationOf({ cluster: 'pair' });
 const repacked = <Extra extends object>(extra: Extra) =>

@@ -4,15 +4,11 @@
  * replication interval.
  */
 import { describe, expect, it } from 'vitest';
-import { architectures } from '../../../../src/course/three-architectures/architectures.ts';
-import { runTimeline } from '../../../../src/course/three-architectures/run.ts';
-import { REPAIR_S } from '../../../../src/course/three-architectures/timed-inputs.ts';
-import {
-  type FaultPreset,
-  faultPresets,
-  presetNames,
-} from '../../../../src/course/three-architectures/timeline.ts';
-import { downtimeMs, missingRecords } from '../../../../src/simulator/experiments/client-view.ts';
+import { architectures } from '#course/three-architectures/architectures.ts';
+import { runTimeline } from '#course/three-architectures/run.ts';
+import { REPAIR_S } from '#course/three-architectures/timed-inputs.ts';
+import { type FaultPreset, faultPresets, presetNames } from '#course/three-architectures/timeline.ts';
+import { downtimeMs, missingRecords } from '#simulator/experiments/client-view.ts';
 
 const DOWNTIME_TOLERANCE_S = 15;
 const INTERVAL_S = 300;

@@ -1,12 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  drawFailures,
-  episodesOf,
-  type HostOutage,
-} from '../../../../src/course/three-architectures/random-faults.ts';
-import { startWorld } from '../../../../src/course/three-architectures/start.ts';
-import { playEpisode, simulateYears } from '../../../../src/course/three-architectures/years.ts';
+import { drawFailures, episodesOf, type HostOutage } from '#course/three-architectures/random-faults.ts';
+import { startWorld } from '#course/three-architectures/start.ts';
+import { playEpisode, simulateYears } from '#course/three-architectures/years.ts';
 
 const RATES = { mttfHours: 26_280, repairHours: 8, commonShare: 0.05, unnoticedHours: 0 } as const;
 const YEAR_HOURS = 8760;

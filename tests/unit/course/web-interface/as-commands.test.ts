@@ -1,10 +1,10 @@
 /** A click in the web interface has the same effect as its command, but its shell session is hidden. */
 import { expect, it } from 'vitest';
-import { playLine } from '../../../../src/course/script/play.ts';
-import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
-import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import { succeededLine } from '../../../../src/shell/typed-line.ts';
-import { operationsOf } from '../../../../src/simulator/story/operations.ts';
+import { playLine } from '#course/script/play.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { succeededLine } from '#shell/typed-line.ts';
+import { operationsOf } from '#simulator/story/operations.ts';
 
 function dualNode() {
   const simulation = simulationOf(DUAL_NODE);

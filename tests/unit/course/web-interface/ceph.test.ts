@@ -1,15 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { fillForm } from '../../../../src/course/web-interface/action.ts';
-import * as osds from '../../../../src/course/web-interface/actions/ceph/osds.ts';
-import { createCephPool, editCephPool } from '../../../../src/course/web-interface/actions/ceph/pools.ts';
-import {
-  configureCeph,
-  createManager,
-  createMonitor,
-} from '../../../../src/course/web-interface/actions/ceph/setup.ts';
-import { ADD_STORAGE } from '../../../../src/course/web-interface/actions/storage/storages.ts';
-import { cephClusterOf } from '../../../../src/simulator/ceph/config.ts';
-import { storagesOf } from '../../../../src/simulator/storage/config.ts';
+import { fillForm } from '#course/web-interface/action.ts';
+import * as osds from '#course/web-interface/actions/ceph/osds.ts';
+import { createCephPool, editCephPool } from '#course/web-interface/actions/ceph/pools.ts';
+import { configureCeph, createManager, createMonitor } from '#course/web-interface/actions/ceph/setup.ts';
+import { ADD_STORAGE } from '#course/web-interface/actions/storage/storages.ts';
+import { cephClusterOf } from '#simulator/ceph/config.ts';
+import { storagesOf } from '#simulator/storage/config.ts';
 import { type Clicker, expectRoundTrip, openClicker } from './clicker.ts';
 
 const NODE = { resource: 'node/PMX1' };

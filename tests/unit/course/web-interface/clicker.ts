@@ -4,16 +4,11 @@
  */
 import * as fc from 'fast-check';
 import { expect } from 'vitest';
-import { runAsync } from '../../../../src/course/base/task.ts';
-import {
-  describeFailure,
-  type RunOptions,
-  runAtOnce,
-  timeToPass,
-} from '../../../../src/course/script/run.ts';
-import { parseSetup, parseSolution, scriptEntries } from '../../../../src/course/script/script.ts';
-import { buildStart } from '../../../../src/course/start/build.ts';
-import type { Start } from '../../../../src/course/start/start.ts';
+import { runAsync } from '#course/base/task.ts';
+import { describeFailure, type RunOptions, runAtOnce, timeToPass } from '#course/script/run.ts';
+import { parseSetup, parseSolution, scriptEntries } from '#course/script/script.ts';
+import { buildStart } from '#course/start/build.ts';
+import type { Start } from '#course/start/start.ts';
 import {
   type Action,
   type Click,
@@ -22,16 +17,16 @@ import {
   fillForm,
   isEnabled,
   type Target,
-} from '../../../../src/course/web-interface/action.ts';
-import { NEW_BROWSER, tabOf } from '../../../../src/course/web-interface/browser.ts';
-import { type Field, isEditable, type Values } from '../../../../src/course/web-interface/form.ts';
-import type { ClickTarget } from '../../../../src/course/web-interface/make-gesture.ts';
-import { type ClickPathMove, clickPath } from '../../../../src/course/web-interface/path.ts';
-import { runClicks } from '../../../../src/course/web-interface/run.ts';
-import { latestRequest, requestError } from '../../../../src/shell/requests.ts';
-import { shellDefinition } from '../../../../src/shell/simulation.ts';
-import { loadSetup } from '../../../../src/site/exercises/index.ts';
-import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';
+} from '#course/web-interface/action.ts';
+import { NEW_BROWSER, tabOf } from '#course/web-interface/browser.ts';
+import { type Field, isEditable, type Values } from '#course/web-interface/form.ts';
+import type { ClickTarget } from '#course/web-interface/make-gesture.ts';
+import { type ClickPathMove, clickPath } from '#course/web-interface/path.ts';
+import { runClicks } from '#course/web-interface/run.ts';
+import { latestRequest, requestError } from '#shell/requests.ts';
+import { shellDefinition } from '#shell/simulation.ts';
+import { loadSetup } from '#site/exercises/index.ts';
+import { clusterViewTexts } from '#widgets/workbench/web-interface/texts.ts';
 
 export async function openClicker(start: Start, setup = '', lang: 'de' | 'en' = 'en') {
   const simulation = await runAsync(

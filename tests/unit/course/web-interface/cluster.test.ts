@@ -1,13 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { fillForm } from '../../../../src/course/web-interface/action.ts';
-import { createCluster } from '../../../../src/course/web-interface/actions/cluster/create.ts';
-import {
-  joinCluster,
-  showJoinInformation,
-} from '../../../../src/course/web-interface/actions/cluster/join.ts';
-import { makeGesture } from '../../../../src/course/web-interface/make-gesture.ts';
-import { configuredNodes } from '../../../../src/shell/api/cluster-config.ts';
+import { fillForm } from '#course/web-interface/action.ts';
+import { createCluster } from '#course/web-interface/actions/cluster/create.ts';
+import { joinCluster, showJoinInformation } from '#course/web-interface/actions/cluster/join.ts';
+import { makeGesture } from '#course/web-interface/make-gesture.ts';
+import { configuredNodes } from '#shell/api/cluster-config.ts';
 import { expectRoundTrip, openClicker } from './clicker.ts';
 
 const CREATE = 'PMX1# pvecm create demo --link0 10.10.10.11 --link1 10.10.20.11';

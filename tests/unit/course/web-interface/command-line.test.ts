@@ -1,11 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import {
-  changedOptions,
-  commandLine,
-  readArguments,
-} from '../../../../src/course/web-interface/command-line.ts';
-import { statementsOf } from '../../../../src/course/web-interface/statements.ts';
+import { changedOptions, commandLine, readArguments } from '#course/web-interface/command-line.ts';
+import { statementsOf } from '#course/web-interface/statements.ts';
 
 describe('command lines of dialogs', () => {
   test('any text is quoted as a single argument', async () => {

@@ -1,7 +1,7 @@
 /** Fills each guest dialog at random. */
 import * as fc from 'fast-check';
 import { test } from 'vitest';
-import { findAction } from '../../../../src/course/web-interface/actions/index.ts';
+import { findAction } from '#course/web-interface/actions/index.ts';
 import { expectRoundTrip, openClicker } from './clicker.ts';
 
 const GUESTS = `

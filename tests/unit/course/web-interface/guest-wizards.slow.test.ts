@@ -1,12 +1,12 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { parseSolution } from '../../../../src/course/script/script.ts';
-import { fillForm } from '../../../../src/course/web-interface/action.ts';
-import { createCt } from '../../../../src/course/web-interface/actions/guests/create-ct.ts';
-import { createVm } from '../../../../src/course/web-interface/actions/guests/create-vm.ts';
-import { clickPath } from '../../../../src/course/web-interface/path.ts';
-import { guestConfig } from '../../../../src/simulator/guests/config.ts';
-import { runningGuest } from '../../../../src/simulator/guests/lifecycle.ts';
+import { parseSolution } from '#course/script/script.ts';
+import { fillForm } from '#course/web-interface/action.ts';
+import { createCt } from '#course/web-interface/actions/guests/create-ct.ts';
+import { createVm } from '#course/web-interface/actions/guests/create-vm.ts';
+import { clickPath } from '#course/web-interface/path.ts';
+import { guestConfig } from '#simulator/guests/config.ts';
+import { runningGuest } from '#simulator/guests/lifecycle.ts';
 import { expectRoundTrip, openClicker } from './clicker.ts';
 
 const STORAGE = `

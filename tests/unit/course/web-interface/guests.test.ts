@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { fillForm, isEnabled } from '../../../../src/course/web-interface/action.ts';
-import { findAction } from '../../../../src/course/web-interface/actions/index.ts';
-import { guestConfigFile, locateGuest } from '../../../../src/simulator/guests/config.ts';
-import { runningGuest } from '../../../../src/simulator/guests/lifecycle.ts';
-import { GUESTS_AREA } from '../../../../src/widgets/workbench/web-interface/panels/guests/index.ts';
+import { fillForm, isEnabled } from '#course/web-interface/action.ts';
+import { findAction } from '#course/web-interface/actions/index.ts';
+import { guestConfigFile, locateGuest } from '#simulator/guests/config.ts';
+import { runningGuest } from '#simulator/guests/lifecycle.ts';
+import { GUESTS_AREA } from '#widgets/workbench/web-interface/panels/guests/index.ts';
 import { type Clicker, openClicker } from './clicker.ts';
 
 const ISO = 'local:iso/debian-13.1.0-amd64-netinst.iso';

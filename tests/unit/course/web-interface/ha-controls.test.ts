@@ -1,15 +1,15 @@
 /** The HA controls that Proxmox VE 7 and 8 lack. */
 import { describe, expect, test } from 'vitest';
-import { parseSolution } from '../../../../src/course/script/script.ts';
-import { fillForm, isEnabled } from '../../../../src/course/web-interface/action.ts';
-import { findAction } from '../../../../src/course/web-interface/actions/index.ts';
-import { isEditable, type Values } from '../../../../src/course/web-interface/form.ts';
-import { clickPath } from '../../../../src/course/web-interface/path.ts';
-import { haStatusRows } from '../../../../src/shell/api/ha.ts';
-import { haRuleRows } from '../../../../src/shell/api/ha-rules.ts';
-import { datacenterConfig } from '../../../../src/simulator/pmxcfs/datacenter.ts';
-import { describePath } from '../../../../src/widgets/workbench/click-path/describe.ts';
-import { statusParts } from '../../../../src/widgets/workbench/web-interface/panels/ha/status.ts';
+import { parseSolution } from '#course/script/script.ts';
+import { fillForm, isEnabled } from '#course/web-interface/action.ts';
+import { findAction } from '#course/web-interface/actions/index.ts';
+import { isEditable, type Values } from '#course/web-interface/form.ts';
+import { clickPath } from '#course/web-interface/path.ts';
+import { haStatusRows } from '#shell/api/ha.ts';
+import { haRuleRows } from '#shell/api/ha-rules.ts';
+import { datacenterConfig } from '#simulator/pmxcfs/datacenter.ts';
+import { describePath } from '#widgets/workbench/click-path/describe.ts';
+import { statusParts } from '#widgets/workbench/web-interface/panels/ha/status.ts';
 import { type Clicker, expectRoundTrip, openClicker } from './clicker.ts';
 
 const PAIR = { cluster: 'pair-qdevice' };

@@ -1,26 +1,19 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { parseSolution } from '../../../../src/course/script/script.ts';
-import { fillForm } from '../../../../src/course/web-interface/action.ts';
-import {
-  createGroup,
-  editGroup,
-  removeGroup,
-} from '../../../../src/course/web-interface/actions/ha/groups.ts';
+import { parseSolution } from '#course/script/script.ts';
+import { fillForm } from '#course/web-interface/action.ts';
+import { createGroup, editGroup, removeGroup } from '#course/web-interface/actions/ha/groups.ts';
 import {
   addResource,
   editResource,
   manageHa,
   removeResource,
-} from '../../../../src/course/web-interface/actions/ha/resources.ts';
-import {
-  NODE_RULE_ACTIONS,
-  RESOURCE_RULE_ACTIONS,
-} from '../../../../src/course/web-interface/actions/ha/rules.ts';
-import { clickPath } from '../../../../src/course/web-interface/path.ts';
-import { haResourceRows, haStatusRows } from '../../../../src/shell/api/ha.ts';
-import { haGroupRows, haRuleRows } from '../../../../src/shell/api/ha-rules.ts';
-import { HA_AREA } from '../../../../src/widgets/workbench/web-interface/panels/ha/index.ts';
+} from '#course/web-interface/actions/ha/resources.ts';
+import { NODE_RULE_ACTIONS, RESOURCE_RULE_ACTIONS } from '#course/web-interface/actions/ha/rules.ts';
+import { clickPath } from '#course/web-interface/path.ts';
+import { haResourceRows, haStatusRows } from '#shell/api/ha.ts';
+import { haGroupRows, haRuleRows } from '#shell/api/ha-rules.ts';
+import { HA_AREA } from '#widgets/workbench/web-interface/panels/ha/index.ts';
 import { type Clicker, expectRoundTrip, openClicker } from './clicker.ts';
 
 const PAIR = { cluster: 'pair-qdevice' };

@@ -1,21 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { parseSolution } from '../../../../src/course/script/script.ts';
-import { isEnabled } from '../../../../src/course/web-interface/action.ts';
-import { rebootNode, shutDownNode } from '../../../../src/course/web-interface/actions/node/power.ts';
-import {
-  restartService,
-  startService,
-  stopService,
-} from '../../../../src/course/web-interface/actions/node/services.ts';
-import { clickPath } from '../../../../src/course/web-interface/path.ts';
-import { isWebInterfaceUp } from '../../../../src/course/web-interface/press.ts';
-import { tasksOfNode } from '../../../../src/shell/api/tasks.ts';
-import { isUnitActive } from '../../../../src/simulator/os/units.ts';
-import { NODE_AREA } from '../../../../src/widgets/workbench/web-interface/panels/node/index.ts';
-import {
-  serviceLog,
-  systemLog,
-} from '../../../../src/widgets/workbench/web-interface/panels/node/journal.ts';
+import { parseSolution } from '#course/script/script.ts';
+import { isEnabled } from '#course/web-interface/action.ts';
+import { rebootNode, shutDownNode } from '#course/web-interface/actions/node/power.ts';
+import { restartService, startService, stopService } from '#course/web-interface/actions/node/services.ts';
+import { clickPath } from '#course/web-interface/path.ts';
+import { isWebInterfaceUp } from '#course/web-interface/press.ts';
+import { tasksOfNode } from '#shell/api/tasks.ts';
+import { isUnitActive } from '#simulator/os/units.ts';
+import { NODE_AREA } from '#widgets/workbench/web-interface/panels/node/index.ts';
+import { serviceLog, systemLog } from '#widgets/workbench/web-interface/panels/node/journal.ts';
 import { expectRoundTrip, openClicker } from './clicker.ts';
 
 const PAIR = { cluster: 'pair-qdevice' };

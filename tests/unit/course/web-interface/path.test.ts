@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { parseSolution } from '../../../../src/course/script/script.ts';
-import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import { clickPath } from '../../../../src/course/web-interface/path.ts';
+import { parseSolution } from '#course/script/script.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { clickPath } from '#course/web-interface/path.ts';
 
 const pair = simulationOf({ cluster: 'pair-qdevice' }).world;
 const alone = simulationOf({ cluster: 'empty-pair' }).world;

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { fillForm } from '../../../../src/course/web-interface/action.ts';
-import { findAction } from '../../../../src/course/web-interface/actions/index.ts';
-import type { Gesture } from '../../../../src/course/web-interface/browser.ts';
-import { makeGesture } from '../../../../src/course/web-interface/make-gesture.ts';
+import { fillForm } from '#course/web-interface/action.ts';
+import { findAction } from '#course/web-interface/actions/index.ts';
+import type { Gesture } from '#course/web-interface/browser.ts';
+import { makeGesture } from '#course/web-interface/make-gesture.ts';
 import { openClicker } from './clicker.ts';
 
 const SETUP = `

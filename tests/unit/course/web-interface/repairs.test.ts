@@ -1,12 +1,12 @@
 /** The dialogs that remove a volume and change a node's address. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { fillForm, isEnabled } from '../../../../src/course/web-interface/action.ts';
-import { applyNetwork, editInterface } from '../../../../src/course/web-interface/actions/node/network.ts';
-import { removeVolume } from '../../../../src/course/web-interface/actions/storage/volumes.ts';
-import { clickPath } from '../../../../src/course/web-interface/path.ts';
-import { interfacesOf } from '../../../../src/shell/programs/network/interfaces.ts';
-import { clickLines } from '../../../../src/site/sessions/click-lines.ts';
+import { fillForm, isEnabled } from '#course/web-interface/action.ts';
+import { applyNetwork, editInterface } from '#course/web-interface/actions/node/network.ts';
+import { removeVolume } from '#course/web-interface/actions/storage/volumes.ts';
+import { clickPath } from '#course/web-interface/path.ts';
+import { interfacesOf } from '#shell/programs/network/interfaces.ts';
+import { clickLines } from '#site/sessions/click-lines.ts';
 import { incidentFor } from '../../labs/drills/play.ts';
 import { expectRoundTrip, openClicker } from './clicker.ts';
 

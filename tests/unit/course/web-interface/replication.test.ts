@@ -1,13 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { fillForm } from '../../../../src/course/web-interface/action.ts';
-import {
-  addJob,
-  editJob,
-  removeJob,
-  scheduleJob,
-} from '../../../../src/course/web-interface/actions/replication.ts';
-import { replicationJobRows } from '../../../../src/shell/api/replication.ts';
-import { HA_AREA } from '../../../../src/widgets/workbench/web-interface/panels/ha/index.ts';
+import { fillForm } from '#course/web-interface/action.ts';
+import { addJob, editJob, removeJob, scheduleJob } from '#course/web-interface/actions/replication.ts';
+import { replicationJobRows } from '#shell/api/replication.ts';
+import { HA_AREA } from '#widgets/workbench/web-interface/panels/ha/index.ts';
 import { expectRoundTrip, openClicker } from './clicker.ts';
 
 const GUEST = `

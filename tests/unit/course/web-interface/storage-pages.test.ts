@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { CEPH_AREA } from '../../../../src/widgets/workbench/web-interface/panels/ceph/index.ts';
-import { STORAGE_AREA } from '../../../../src/widgets/workbench/web-interface/panels/storage/index.ts';
-import { poolWindow } from '../../../../src/widgets/workbench/web-interface/panels/storage/pool-detail.ts';
-import { interfaceModelOf, panelOf } from '../../../../src/widgets/workbench/web-interface/view-model.ts';
+import { CEPH_AREA } from '#widgets/workbench/web-interface/panels/ceph/index.ts';
+import { STORAGE_AREA } from '#widgets/workbench/web-interface/panels/storage/index.ts';
+import { poolWindow } from '#widgets/workbench/web-interface/panels/storage/pool-detail.ts';
+import { interfaceModelOf, panelOf } from '#widgets/workbench/web-interface/view-model.ts';
 import { openClicker } from './clicker.ts';
 
 const NODE = { resource: 'node/PMX1' };

@@ -1,20 +1,16 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { parseSolution } from '../../../../src/course/script/script.ts';
-import { fillForm } from '../../../../src/course/web-interface/action.ts';
-import { createPool } from '../../../../src/course/web-interface/actions/storage/create-pool.ts';
-import { initializeDisk, wipeDisk } from '../../../../src/course/web-interface/actions/storage/disks.ts';
-import { destroyPool } from '../../../../src/course/web-interface/actions/storage/pools.ts';
-import {
-  ADD_STORAGE,
-  editStorage,
-  removeStorage,
-} from '../../../../src/course/web-interface/actions/storage/storages.ts';
-import { clickPath } from '../../../../src/course/web-interface/path.ts';
-import { diskRows } from '../../../../src/shell/api/disks.ts';
-import { replicationStatusRows } from '../../../../src/shell/api/replication.ts';
-import { zfsPoolDetail } from '../../../../src/shell/api/zfs-pool-detail.ts';
-import { storagesOf } from '../../../../src/simulator/storage/config.ts';
+import { parseSolution } from '#course/script/script.ts';
+import { fillForm } from '#course/web-interface/action.ts';
+import { createPool } from '#course/web-interface/actions/storage/create-pool.ts';
+import { initializeDisk, wipeDisk } from '#course/web-interface/actions/storage/disks.ts';
+import { destroyPool } from '#course/web-interface/actions/storage/pools.ts';
+import { ADD_STORAGE, editStorage, removeStorage } from '#course/web-interface/actions/storage/storages.ts';
+import { clickPath } from '#course/web-interface/path.ts';
+import { diskRows } from '#shell/api/disks.ts';
+import { replicationStatusRows } from '#shell/api/replication.ts';
+import { zfsPoolDetail } from '#shell/api/zfs-pool-detail.ts';
+import { storagesOf } from '#simulator/storage/config.ts';
 import { type Clicker, expectRoundTrip, openClicker } from './clicker.ts';
 
 const PAIR = { cluster: 'pair' } as const;

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { checkExercise } from '../../../../src/cli/exercise/check.ts';
+import { checkExercise } from '#cli/exercise/check.ts';
 import { docExample } from '../../support/doc-examples.ts';
 
 const PAGE = 'docs/authoring/drills.md';

@@ -1,10 +1,10 @@
 /** A drill done in the web interface, as far as that is possible, gets the same verdict as one done in the terminal. */
 import { describe, expect, it } from 'vitest';
-import { debriefOf } from '../../../../src/course/drill/debrief.ts';
-import type { Incident } from '../../../../src/course/drill/incident.ts';
-import { runAtOnce } from '../../../../src/course/script/run.ts';
-import { clickPath } from '../../../../src/course/web-interface/path.ts';
-import { clickDirections } from '../../../../src/widgets/activities/drill/click-directions.ts';
+import { debriefOf } from '#course/drill/debrief.ts';
+import type { Incident } from '#course/drill/incident.ts';
+import { runAtOnce } from '#course/script/run.ts';
+import { clickPath } from '#course/web-interface/path.ts';
+import { clickDirections } from '#widgets/activities/drill/click-directions.ts';
 import { openClicker } from '../../course/web-interface/clicker.ts';
 import { incidentFor, TICKETS } from './play.ts';
 

@@ -1,6 +1,6 @@
 /** A clue is credited only for a command that was typed on its host and printed it. */
 import { expect, it } from 'vitest';
-import { fillShellText } from '../../../../src/i18n/placeholders.ts';
+import { fillShellText } from '#i18n/placeholders.ts';
 import { beginIncident, incidentFor } from './play.ts';
 
 /** Plays `script` and returns the command matched to the drill's second clue and whether the clue counts as found. */

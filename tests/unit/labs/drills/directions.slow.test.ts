@@ -1,22 +1,18 @@
 /** For every cause, the help in click mode leads to pages that exist and that show the clue. */
 import { describe, expect, it, vi } from 'vitest';
-import { ticketBaseline } from '../../../../src/course/drill/debrief.ts';
-import { incidentOf } from '../../../../src/course/drill/incident.ts';
-import { type Command, commandsOf } from '../../../../src/course/script/script.ts';
-import { type Click, contextOf } from '../../../../src/course/web-interface/action.ts';
-import { NEW_BROWSER, tabOf } from '../../../../src/course/web-interface/browser.ts';
-import { kindOf } from '../../../../src/course/web-interface/menus.ts';
-import { isWebInterfaceUp } from '../../../../src/course/web-interface/press.ts';
-import { isReady } from '../../../../src/course/web-interface/run.ts';
-import { loadTickets } from '../../../../src/site/exercises/tickets.ts';
-import { clickDirections, movesFor } from '../../../../src/widgets/activities/drill/click-directions.ts';
-import { hintsWith, typedDirections } from '../../../../src/widgets/activities/drill/directions.ts';
-import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';
-import {
-  interfaceModelOf,
-  panelOf,
-  windowOf,
-} from '../../../../src/widgets/workbench/web-interface/view-model.ts';
+import { ticketBaseline } from '#course/drill/debrief.ts';
+import { incidentOf } from '#course/drill/incident.ts';
+import { type Command, commandsOf } from '#course/script/script.ts';
+import { type Click, contextOf } from '#course/web-interface/action.ts';
+import { NEW_BROWSER, tabOf } from '#course/web-interface/browser.ts';
+import { kindOf } from '#course/web-interface/menus.ts';
+import { isWebInterfaceUp } from '#course/web-interface/press.ts';
+import { isReady } from '#course/web-interface/run.ts';
+import { loadTickets } from '#site/exercises/tickets.ts';
+import { clickDirections, movesFor } from '#widgets/activities/drill/click-directions.ts';
+import { hintsWith, typedDirections } from '#widgets/activities/drill/directions.ts';
+import { clusterViewTexts } from '#widgets/workbench/web-interface/texts.ts';
+import { interfaceModelOf, panelOf, windowOf } from '#widgets/workbench/web-interface/view-model.ts';
 import { caseOf, incidentFor, LOADED_TICKETS, TICKETS } from './play.ts';
 
 const LOADED_IN = { de: await loadTickets('de'), en: LOADED_TICKETS };

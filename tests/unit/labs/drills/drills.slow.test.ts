@@ -1,11 +1,11 @@
 /** Checks that apply to every built-in ticket. */
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { incidentOf } from '../../../../src/course/drill/incident.ts';
-import { LANGUAGES } from '../../../../src/i18n/language.ts';
-import { LESSONS } from '../../../../src/site/course/course-map.ts';
-import { CATALOG } from '../../../../src/site/exercises/index.ts';
-import { collectTickets, loadTickets } from '../../../../src/site/exercises/tickets.ts';
+import { incidentOf } from '#course/drill/incident.ts';
+import { LANGUAGES } from '#i18n/language.ts';
+import { LESSONS } from '#site/course/course-map.ts';
+import { CATALOG } from '#site/exercises/index.ts';
+import { collectTickets, loadTickets } from '#site/exercises/tickets.ts';
 import releasedStarts from '../../../released/drill-starts.json' with { type: 'json' };
 import { beginIncident, incidentFor, LOADED_TICKETS, TICKETS } from './play.ts';
 

@@ -1,13 +1,13 @@
 /** Follows the real guide on the start of each drill. The drill must accept that as a solution without harm. */
 import { expect, it } from 'vitest';
-import { debriefOf, ticketBaseline } from '../../../../src/course/drill/debrief.ts';
-import type { Incident } from '../../../../src/course/drill/incident.ts';
-import { namesOf } from '../../../../src/course/exercise/ticket-names.ts';
-import { type Journey, Reader } from '../../../../src/course/how-to/reader.ts';
-import { parseScript, play } from '../../../../src/course/how-to/stage.ts';
-import { fillTemplate } from '../../../../src/course/how-to/template.ts';
-import { runFrom } from '../../../../src/course/judge/baseline.ts';
-import { loadGuide, loadGuideCode, runContext } from '../../../../src/site/how-to/files.ts';
+import { debriefOf, ticketBaseline } from '#course/drill/debrief.ts';
+import type { Incident } from '#course/drill/incident.ts';
+import { namesOf } from '#course/exercise/ticket-names.ts';
+import { type Journey, Reader } from '#course/how-to/reader.ts';
+import { parseScript, play } from '#course/how-to/stage.ts';
+import { fillTemplate } from '#course/how-to/template.ts';
+import { runFrom } from '#course/judge/baseline.ts';
+import { loadGuide, loadGuideCode, runContext } from '#site/how-to/files.ts';
 import { caseOf, incidentFor, TICKETS } from './play.ts';
 import { ROUTES, type Route, WITHOUT_GUIDE } from './routes.ts';
 

@@ -1,10 +1,10 @@
 /** Tests drill verdicts: alternative fixes count, near misses do not, and the debrief's figures come from the run. */
 import { expect, it } from 'vitest';
-import { caseNumberOf, parseCase } from '../../../../src/course/drill/case-number.ts';
-import { incidentOf } from '../../../../src/course/drill/incident.ts';
-import { doJob } from '../../../../src/course/drill/remote-hands.ts';
-import { namesOf } from '../../../../src/course/exercise/ticket-names.ts';
-import type { ScriptLine } from '../../../../src/course/script/script.ts';
+import { caseNumberOf, parseCase } from '#course/drill/case-number.ts';
+import { incidentOf } from '#course/drill/incident.ts';
+import { doJob } from '#course/drill/remote-hands.ts';
+import { namesOf } from '#course/exercise/ticket-names.ts';
+import type { ScriptLine } from '#course/script/script.ts';
 import { beginIncident, caseOf, incidentFor, LOADED_TICKETS, TICKETS } from './play.ts';
 
 function after(id: string, ...scripts: (string | readonly ScriptLine[])[]) {

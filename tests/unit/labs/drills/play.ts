@@ -1,12 +1,12 @@
 /** Test helpers that load the built-in tickets and play their drills. */
-import { caseNumberOf, parseCase } from '../../../../src/course/drill/case-number.ts';
-import { debriefOf } from '../../../../src/course/drill/debrief.ts';
-import { type Incident, incidentOf } from '../../../../src/course/drill/incident.ts';
-import { playLine } from '../../../../src/course/script/play.ts';
-import { parseSolution, type ScriptLine } from '../../../../src/course/script/script.ts';
-import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import { fillShellText } from '../../../../src/i18n/placeholders.ts';
-import { loadTickets } from '../../../../src/site/exercises/tickets.ts';
+import { caseNumberOf, parseCase } from '#course/drill/case-number.ts';
+import { debriefOf } from '#course/drill/debrief.ts';
+import { type Incident, incidentOf } from '#course/drill/incident.ts';
+import { playLine } from '#course/script/play.ts';
+import { parseSolution, type ScriptLine } from '#course/script/script.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { fillShellText } from '#i18n/placeholders.ts';
+import { loadTickets } from '#site/exercises/tickets.ts';
 
 export const LOADED_TICKETS = await loadTickets('en');
 export const TICKETS = LOADED_TICKETS.map(({ summary }) => summary);

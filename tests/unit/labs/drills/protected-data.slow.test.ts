@@ -3,16 +3,16 @@
  * disk, pool file and needed backup is damaged or moved with shell commands.
  */
 import { describe, expect, it } from 'vitest';
-import { debriefOf, ticketBaseline } from '../../../../src/course/drill/debrief.ts';
-import type { Incident } from '../../../../src/course/drill/incident.ts';
-import type { World } from '../../../../src/course/exercise/exercise.ts';
-import { copyOf, runFrom } from '../../../../src/course/judge/baseline.ts';
-import { runAtOnce } from '../../../../src/course/script/run.ts';
-import { parseSolution } from '../../../../src/course/script/script.ts';
-import { fillShellText } from '../../../../src/i18n/placeholders.ts';
-import { locateGuest } from '../../../../src/simulator/guests/config.ts';
-import { poolByName } from '../../../../src/simulator/zfs/pool-state.ts';
-import { poolLeaves } from '../../../../src/simulator/zfs/vdev/tree.ts';
+import { debriefOf, ticketBaseline } from '#course/drill/debrief.ts';
+import type { Incident } from '#course/drill/incident.ts';
+import type { World } from '#course/exercise/exercise.ts';
+import { copyOf, runFrom } from '#course/judge/baseline.ts';
+import { runAtOnce } from '#course/script/run.ts';
+import { parseSolution } from '#course/script/script.ts';
+import { fillShellText } from '#i18n/placeholders.ts';
+import { locateGuest } from '#simulator/guests/config.ts';
+import { poolByName } from '#simulator/zfs/pool-state.ts';
+import { poolLeaves } from '#simulator/zfs/vdev/tree.ts';
 import { beginIncident, incidentFor, TICKETS } from './play.ts';
 
 /** `damages` lose data. `moves` do no harm at all, and `offlineMoves` none but the outage that they need. */

@@ -1,12 +1,12 @@
 /** The further reading of each cause names the commands of its fix. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { allInstructions } from '../../../../src/course/how-to/outline.ts';
-import { commandsOf } from '../../../../src/course/script/script.ts';
-import { statementsOf } from '../../../../src/course/web-interface/statements.ts';
-import { COURSE, lessonSlug } from '../../../../src/site/course/course-map.ts';
-import { loadGuide } from '../../../../src/site/how-to/files.ts';
-import { playedCommands } from '../../../../src/site/how-to/play-guide.ts';
+import { allInstructions } from '#course/how-to/outline.ts';
+import { commandsOf } from '#course/script/script.ts';
+import { statementsOf } from '#course/web-interface/statements.ts';
+import { COURSE, lessonSlug } from '#site/course/course-map.ts';
+import { loadGuide } from '#site/how-to/files.ts';
+import { playedCommands } from '#site/how-to/play-guide.ts';
 import { incidentFor, TICKETS } from './play.ts';
 
 const SLUGS = new Map(

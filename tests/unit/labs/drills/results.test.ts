@@ -6,16 +6,16 @@ import {
   drillTally,
   withDrillHelp,
   withDrillResult,
-} from '../../../../src/course/progress/drills.ts';
-import { formatProgress, parseProgress } from '../../../../src/course/progress/format.ts';
-import { withImported } from '../../../../src/course/progress/import.ts';
+} from '#course/progress/drills.ts';
+import { formatProgress, parseProgress } from '#course/progress/format.ts';
+import { withImported } from '#course/progress/import.ts';
 import {
   EMPTY_PROGRESS,
   mergeProgress,
   type SavedProgress,
   withEntry,
-} from '../../../../src/course/progress/saved-progress.ts';
-import { summarize, withSummary } from '../../../../src/course/progress/summary.ts';
+} from '#course/progress/saved-progress.ts';
+import { summarize, withSummary } from '#course/progress/summary.ts';
 
 const ID = 'space-2';
 const CLEAN = { isSolved: true, isHarmless: true, isCauseRight: true };

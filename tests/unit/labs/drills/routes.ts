@@ -1,5 +1,5 @@
 /** The guide that solves each drill, and what its reader enters. Values use the drill's placeholders. */
-import type { Follow } from '../../../../src/course/how-to/schema.ts';
+import type { Follow } from '#course/how-to/schema.ts';
 
 export interface Route extends Pick<Follow, 'guide' | 'values' | 'given'> {
   readonly drill: string;

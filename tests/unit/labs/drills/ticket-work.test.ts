@@ -1,13 +1,13 @@
 /** An attempt, and the help taken for it, survive in the learner record. */
 import { describe, expect, it } from 'vitest';
-import { caseNumberOf, parseCase } from '../../../../src/course/drill/case-number.ts';
-import { helpVerdict } from '../../../../src/course/progress/help.ts';
-import { solvedDrills } from '../../../../src/course/progress/learning-path.ts';
-import { drawCase, endangeredCase, unfinishedCase } from '../../../../src/widgets/activities/drill/cases.ts';
-import { courseTicketStore, TicketWork } from '../../../../src/widgets/activities/drill/ticket-work.ts';
-import { ProgressStore } from '../../../../src/widgets/ui/progress/store.ts';
-import { openScene } from '../../../../src/widgets/workbench/scene/page-scenes.ts';
-import { quickSave } from '../../../../src/widgets/workbench/scene/quick-save.ts';
+import { caseNumberOf, parseCase } from '#course/drill/case-number.ts';
+import { helpVerdict } from '#course/progress/help.ts';
+import { solvedDrills } from '#course/progress/learning-path.ts';
+import { drawCase, endangeredCase, unfinishedCase } from '#widgets/activities/drill/cases.ts';
+import { courseTicketStore, TicketWork } from '#widgets/activities/drill/ticket-work.ts';
+import { ProgressStore } from '#widgets/ui/progress/store.ts';
+import { openScene } from '#widgets/workbench/scene/page-scenes.ts';
+import { quickSave } from '#widgets/workbench/scene/quick-save.ts';
 import { caseOf, incidentFor, TICKETS } from './play.ts';
 
 const ID = 'space-2';

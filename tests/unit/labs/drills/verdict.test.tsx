@@ -1,8 +1,8 @@
 /** A ticket says beforehand what is judged, and its debrief gives one verdict. */
 
 import { expect, it } from 'vitest';
-import { TicketBrief } from '../../../../src/widgets/activities/drill/TicketBrief.tsx';
-import { TicketResult } from '../../../../src/widgets/activities/drill/TicketResult.tsx';
+import { TicketBrief } from '#widgets/activities/drill/TicketBrief.tsx';
+import { TicketResult } from '#widgets/activities/drill/TicketResult.tsx';
 import { htmlIn } from '../../support/language.ts';
 import { incidentFor } from './play.ts';
 

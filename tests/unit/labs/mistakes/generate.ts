@@ -1,16 +1,16 @@
 /** Generates slips: variants of a step's solution with exactly one mistake, both typed and clicked. */
 
-import type { Step, World } from '../../../../src/course/exercise/exercise.ts';
-import { stepPath } from '../../../../src/course/exercise/step-path.ts';
-import { formatFault, parseFault } from '../../../../src/course/script/directives.ts';
-import { type Command, commandsOf, type ScriptLine } from '../../../../src/course/script/script.ts';
-import { COPIED, contextOf, fillForm } from '../../../../src/course/web-interface/action.ts';
-import { findAction } from '../../../../src/course/web-interface/actions/index.ts';
-import { type Field, isEditable } from '../../../../src/course/web-interface/form.ts';
-import type { ClickTarget } from '../../../../src/course/web-interface/make-gesture.ts';
-import type { ClickPathMove } from '../../../../src/course/web-interface/path.ts';
-import { isReady } from '../../../../src/course/web-interface/run.ts';
-import { splitList } from '../../../../src/simulator/settings/values.ts';
+import type { Step, World } from '#course/exercise/exercise.ts';
+import { stepPath } from '#course/exercise/step-path.ts';
+import { formatFault, parseFault } from '#course/script/directives.ts';
+import { type Command, commandsOf, type ScriptLine } from '#course/script/script.ts';
+import { COPIED, contextOf, fillForm } from '#course/web-interface/action.ts';
+import { findAction } from '#course/web-interface/actions/index.ts';
+import { type Field, isEditable } from '#course/web-interface/form.ts';
+import type { ClickTarget } from '#course/web-interface/make-gesture.ts';
+import type { ClickPathMove } from '#course/web-interface/path.ts';
+import { isReady } from '#course/web-interface/run.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import { play, stageWithWorldCopy, typedMoves } from './play.ts';
 
 export interface Slip {

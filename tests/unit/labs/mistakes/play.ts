@@ -1,14 +1,14 @@
 /** Test helpers that play a lab step's commands and clicks on a copy of a World, and check whether the step passes. */
 
-import type { Step, World } from '../../../../src/course/exercise/exercise.ts';
-import type { ScriptLine } from '../../../../src/course/script/script.ts';
-import { NEW_BROWSER } from '../../../../src/course/web-interface/browser.ts';
-import type { ClickTarget } from '../../../../src/course/web-interface/make-gesture.ts';
-import type { ClickPathMove } from '../../../../src/course/web-interface/path.ts';
-import { runClicks } from '../../../../src/course/web-interface/run.ts';
-import { definitionOf } from '../../../../src/shell/simulation.ts';
-import { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
-import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';
+import type { Step, World } from '#course/exercise/exercise.ts';
+import type { ScriptLine } from '#course/script/script.ts';
+import { NEW_BROWSER } from '#course/web-interface/browser.ts';
+import type { ClickTarget } from '#course/web-interface/make-gesture.ts';
+import type { ClickPathMove } from '#course/web-interface/path.ts';
+import { runClicks } from '#course/web-interface/run.ts';
+import { definitionOf } from '#shell/simulation.ts';
+import { Simulation } from '#simulator/kernel/simulation.ts';
+import { clusterViewTexts } from '#widgets/workbench/web-interface/texts.ts';
 
 const POLL_MS = 1000;
 /** A lab's clock runs on for this long after the goals are reached. */

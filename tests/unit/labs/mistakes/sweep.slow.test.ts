@@ -3,13 +3,13 @@
  * step would not undo it.
  */
 import { describe, expect, it } from 'vitest';
-import type { Exercise, Step, World } from '../../../../src/course/exercise/exercise.ts';
-import { playSetup } from '../../../../src/course/exercise/play.ts';
-import { stepPath } from '../../../../src/course/exercise/step-path.ts';
-import { loadSimulation } from '../../../../src/course/start/simulation.ts';
-import type { ClickTarget } from '../../../../src/course/web-interface/make-gesture.ts';
-import { loadExercise, loadSetup } from '../../../../src/site/exercises/index.ts';
-import { endStateOf } from '../../../../tools/exercise/end-state.ts';
+import type { Exercise, Step, World } from '#course/exercise/exercise.ts';
+import { playSetup } from '#course/exercise/play.ts';
+import { stepPath } from '#course/exercise/step-path.ts';
+import { loadSimulation } from '#course/start/simulation.ts';
+import type { ClickTarget } from '#course/web-interface/make-gesture.ts';
+import { loadExercise, loadSetup } from '#site/exercises/index.ts';
+import { endStateOf } from '#tools/exercise/end-state.ts';
 import { clusterLabs } from '../all-labs.ts';
 import { type Slip, slipsOf } from './generate.ts';
 import { passesStep, stageWithWorldCopy, typedMoves } from './play.ts';

@@ -1,9 +1,9 @@
 /** Common variations of the sound clusters' networks, backup jobs and Ceph. */
 import { describe, expect, it } from 'vitest';
-import { anonymise } from '../../../../src/my-cluster/anonymise.ts';
-import { risksOf } from '../../../../src/my-cluster/risks/risks.ts';
-import { assess } from '../../../../src/my-cluster/sentences/report-text.ts';
-import { myClusterTexts } from '../../../../src/my-cluster/sentences/texts.ts';
+import { anonymise } from '#my-cluster/anonymise.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
+import { assess } from '#my-cluster/sentences/report-text.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { clusterOf, rowsOf } from '../support.ts';
 import type { ClusterName } from './designs.ts';
 import { END } from './entries.ts';

@@ -1,9 +1,9 @@
 /** Tries each value of the register in a sound cluster's output. `TEST_SEED` chooses cluster and occurrence. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { gapsOf } from '../../../../src/my-cluster/report/gaps.ts';
-import { verdictOf } from '../../../../src/my-cluster/report/verdict.ts';
-import { risksOf } from '../../../../src/my-cluster/risks/risks.ts';
+import { gapsOf } from '#my-cluster/report/gaps.ts';
+import { verdictOf } from '#my-cluster/report/verdict.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
 import { TEST_SEED } from '../../../seed.ts';
 import { clusterOf } from '../support.ts';
 import type { Probe } from './entries.ts';

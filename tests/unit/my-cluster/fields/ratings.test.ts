@@ -1,11 +1,11 @@
 /** The severity, outcome and wording that single facts lead to. */
 
 import { describe, expect, it } from 'vitest';
-import type { Assumptions } from '../../../../src/my-cluster/assumptions.ts';
-import { assumedSentences } from '../../../../src/my-cluster/sentences/assumed-text.ts';
-import { assess } from '../../../../src/my-cluster/sentences/report-text.ts';
-import { rowText } from '../../../../src/my-cluster/sentences/row-text.ts';
-import { myClusterTexts } from '../../../../src/my-cluster/sentences/texts.ts';
+import type { Assumptions } from '#my-cluster/assumptions.ts';
+import { assumedSentences } from '#my-cluster/sentences/assumed-text.ts';
+import { assess } from '#my-cluster/sentences/report-text.ts';
+import { rowText } from '#my-cluster/sentences/row-text.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { clusterOf, rowsOf } from '../support.ts';
 import { END } from './entries.ts';
 import { type Edit, pasteOf, soundOutputs, soundText } from './sound-clusters.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { COLLECT_COMMAND } from '../../../../src/my-cluster/collect-command.ts';
+import { COLLECT_COMMAND } from '#my-cluster/collect-command.ts';
 import { REGISTER } from './register.ts';
 import { type Output, soundOutputs } from './sound-clusters.ts';
 

@@ -1,8 +1,8 @@
 /** The collecting command's complete output for sound clusters, and the report for such a text. */
-import { type Gap, gapsOf } from '../../../../src/my-cluster/report/gaps.ts';
-import type { Row } from '../../../../src/my-cluster/report/types.ts';
-import { type Verdict, verdictOf } from '../../../../src/my-cluster/report/verdict.ts';
-import { type Risk, risksOf } from '../../../../src/my-cluster/risks/risks.ts';
+import { type Gap, gapsOf } from '#my-cluster/report/gaps.ts';
+import type { Row } from '#my-cluster/report/types.ts';
+import { type Verdict, verdictOf } from '#my-cluster/report/verdict.ts';
+import { type Risk, risksOf } from '#my-cluster/risks/risks.ts';
 import { clusterOf, rowsOf } from '../support.ts';
 import { clusterOutputs } from './cluster-outputs.ts';
 import { type ClusterName, DESIGNS } from './designs.ts';

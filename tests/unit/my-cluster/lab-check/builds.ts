@@ -1,19 +1,19 @@
 /** Builds the dual node in the simulator, and collects its output as a learner would. */
 
-import { bindExercise } from '../../../../src/course/exercise/bind.ts';
-import { playStep } from '../../../../src/course/exercise/play.ts';
-import { runAtOnce } from '../../../../src/course/script/run.ts';
-import { parseSolution } from '../../../../src/course/script/script.ts';
-import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import { createShellEngine, typeLine } from '../../../../src/course/three-architectures/start.ts';
-import { COLLECT_COMMAND } from '../../../../src/my-cluster/collect-command.ts';
-import { COURSE_NAMES, valuesOf } from '../../../../src/my-cluster/lab-check/names.ts';
-import { definitionOf } from '../../../../src/shell/simulation.ts';
-import type { ShellWorld } from '../../../../src/shell/types.ts';
-import { cloneWorld, Simulation } from '../../../../src/simulator/kernel/simulation.ts';
-import { DUAL_NODE_ID } from '../../../../src/site/exercises/catalog.ts';
-import { compileSource } from '../../../../src/site/exercises/files.ts';
-import { CATALOG } from '../../../../src/site/exercises/index.ts';
+import { bindExercise } from '#course/exercise/bind.ts';
+import { playStep } from '#course/exercise/play.ts';
+import { runAtOnce } from '#course/script/run.ts';
+import { parseSolution } from '#course/script/script.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { createShellEngine, typeLine } from '#course/three-architectures/start.ts';
+import { COLLECT_COMMAND } from '#my-cluster/collect-command.ts';
+import { COURSE_NAMES, valuesOf } from '#my-cluster/lab-check/names.ts';
+import { definitionOf } from '#shell/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { cloneWorld, Simulation } from '#simulator/kernel/simulation.ts';
+import { DUAL_NODE_ID } from '#site/exercises/catalog.ts';
+import { compileSource } from '#site/exercises/files.ts';
+import { CATALOG } from '#site/exercises/index.ts';
 
 export const exercise = compileSource(CATALOG.find(({ id }) => id === DUAL_NODE_ID).source, 'en');
 const lab = bindExercise(exercise, {}, valuesOf(COURSE_NAMES));

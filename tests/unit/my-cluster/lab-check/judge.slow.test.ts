@@ -1,14 +1,14 @@
 /** The verdicts from pasted output agree with the exercise's own grading of the cluster that printed it. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { bindExercise } from '../../../../src/course/exercise/bind.ts';
-import { CHECKS } from '../../../../src/course/exercise/checks/index.ts';
-import { judgeLab } from '../../../../src/my-cluster/lab-check/judge.ts';
-import { COURSE_NAMES, namesIn, valuesOf } from '../../../../src/my-cluster/lab-check/names.ts';
-import { SHOWN_CHECKS } from '../../../../src/my-cluster/lab-check/observable-checks.ts';
-import { storedResult } from '../../../../src/my-cluster/lab-check/result.ts';
-import { importCluster } from '../../../../src/my-cluster/resolve/resolve.ts';
-import type { ShellWorld } from '../../../../src/shell/types.ts';
+import { bindExercise } from '#course/exercise/bind.ts';
+import { CHECKS } from '#course/exercise/checks/index.ts';
+import { judgeLab } from '#my-cluster/lab-check/judge.ts';
+import { COURSE_NAMES, namesIn, valuesOf } from '#my-cluster/lab-check/names.ts';
+import { SHOWN_CHECKS } from '#my-cluster/lab-check/observable-checks.ts';
+import { storedResult } from '#my-cluster/lab-check/result.ts';
+import { importCluster } from '#my-cluster/resolve/resolve.ts';
+import type { ShellWorld } from '#shell/types.ts';
 import { testSeed } from '../../../seed.ts';
 import { importOrThrow } from '../support.ts';
 import { build, collect, exercise, STEP_IDS } from './builds.ts';

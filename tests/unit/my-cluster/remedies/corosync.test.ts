@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Replica } from '../../../../src/my-cluster/inventory.ts';
+import type { Replica } from '#my-cluster/inventory.ts';
 import { type Facts, nodesOf, replicaOn, uplinkOf, withGuest } from '../risks/support.ts';
 import { planOf } from './plans.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Guest, Node, Storage } from '../../../../src/my-cluster/inventory.ts';
+import type { Guest, Node, Storage } from '#my-cluster/inventory.ts';
 import { type Facts, guestOf, nodesOf, poolOf, replicaOn, ruleOf, uplinkOf } from '../risks/support.ts';
 import { planOf } from './plans.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Guest, LocalResource, Storage } from '../../../../src/my-cluster/inventory.ts';
+import type { Guest, LocalResource, Storage } from '#my-cluster/inventory.ts';
 import { guestOf, nodesOf, replicaOn, ruleOf, withGuest } from '../risks/support.ts';
 import { planOf } from './plans.ts';
 import { zfsOf } from './support.ts';

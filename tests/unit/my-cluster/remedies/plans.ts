@@ -1,9 +1,9 @@
 /** The plan of a fix, without the sentences that the report puts around it. */
-import type { Assumptions } from '../../../../src/my-cluster/assumptions.ts';
-import type { Inventory } from '../../../../src/my-cluster/inventory.ts';
-import type { RiskCode } from '../../../../src/my-cluster/risks/codes.ts';
-import type { Finding } from '../../../../src/my-cluster/risks/finding.ts';
-import { remedyOf } from '../../../../src/my-cluster/risks/remedies/remedies.ts';
+import type { Assumptions } from '#my-cluster/assumptions.ts';
+import type { Inventory } from '#my-cluster/inventory.ts';
+import type { RiskCode } from '#my-cluster/risks/codes.ts';
+import type { Finding } from '#my-cluster/risks/finding.ts';
+import { remedyOf } from '#my-cluster/risks/remedies/remedies.ts';
 import { clusterWith, type Facts, nodesOf } from '../risks/support.ts';
 
 interface PlanView extends Inventory {

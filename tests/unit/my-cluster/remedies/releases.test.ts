@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { RISK_KINDS, type RiskCode } from '../../../../src/my-cluster/risks/codes.ts';
+import { RISK_KINDS, type RiskCode } from '#my-cluster/risks/codes.ts';
 import { fixOf, guestOf, nodesOf, withheld } from './support.ts';
 
 describe.each(['oneLink', 'sharedPort', 'sharedBond', 'longToken', 'twoNode'] as const)('%s', (code) => {

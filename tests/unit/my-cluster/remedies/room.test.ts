@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Ceph, Guest, Inventory, Replica } from '../../../../src/my-cluster/inventory.ts';
+import type { Ceph, Guest, Inventory, Replica } from '#my-cluster/inventory.ts';
 import { fixOf, guestOf, nodesOf, withheld, zfsOf } from './support.ts';
 
 const pair = { nodes: nodesOf('9.2', '9.2'), storages: [zfsOf({ a: 500, b: 500 })] };

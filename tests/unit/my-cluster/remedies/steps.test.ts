@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import type { Guest, Inventory, Vdev } from '../../../../src/my-cluster/inventory.ts';
+import type { Guest, Inventory, Vdev } from '#my-cluster/inventory.ts';
 import { fixOf, guestOf, nodesOf, withheld } from './support.ts';
 
 describe('the QDevice', () => {

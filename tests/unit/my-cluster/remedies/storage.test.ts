@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Ceph, Pool, Vdev } from '../../../../src/my-cluster/inventory.ts';
-import type { RiskCode } from '../../../../src/my-cluster/risks/codes.ts';
+import type { Ceph, Pool, Vdev } from '#my-cluster/inventory.ts';
+import type { RiskCode } from '#my-cluster/risks/codes.ts';
 import { type Facts, nodesOf, poolOf, vdevOf } from '../risks/support.ts';
 import { planOf } from './plans.ts';
 

@@ -1,19 +1,19 @@
 import { expect } from 'vitest';
-import { defaultAssumptions } from '../../../../src/my-cluster/assumptions.ts';
+import { defaultAssumptions } from '#my-cluster/assumptions.ts';
 import {
   type Guest,
   type Inventory,
   inventorySchema,
   type Node,
   type Storage,
-} from '../../../../src/my-cluster/inventory.ts';
-import type { RiskCode } from '../../../../src/my-cluster/risks/codes.ts';
-import type { Finding } from '../../../../src/my-cluster/risks/finding.ts';
-import { withFix } from '../../../../src/my-cluster/risks/fixed.ts';
-import type { Risk } from '../../../../src/my-cluster/risks/risks.ts';
-import { type RemedyText, remedyText } from '../../../../src/my-cluster/sentences/remedy-text.ts';
-import { myClusterTexts } from '../../../../src/my-cluster/sentences/texts.ts';
-import { CLUSTER_TOPICS } from '../../../../src/my-cluster/topics.ts';
+} from '#my-cluster/inventory.ts';
+import type { RiskCode } from '#my-cluster/risks/codes.ts';
+import type { Finding } from '#my-cluster/risks/finding.ts';
+import { withFix } from '#my-cluster/risks/fixed.ts';
+import type { Risk } from '#my-cluster/risks/risks.ts';
+import { type RemedyText, remedyText } from '#my-cluster/sentences/remedy-text.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
+import { CLUSTER_TOPICS } from '#my-cluster/topics.ts';
 
 const english = myClusterTexts('en');
 const german = myClusterTexts('de');

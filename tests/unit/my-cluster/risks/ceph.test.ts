@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Ceph } from '../../../../src/my-cluster/inventory.ts';
-import type { Failure } from '../../../../src/my-cluster/report/types.ts';
-import { cephFindings, cephStopCauses } from '../../../../src/my-cluster/risks/ceph.ts';
+import type { Ceph } from '#my-cluster/inventory.ts';
+import type { Failure } from '#my-cluster/report/types.ts';
+import { cephFindings, cephStopCauses } from '#my-cluster/risks/ceph.ts';
 import { clusterWith, linesOf, rowOf } from './support.ts';
 
 type Osd = Ceph['osds'][number];

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Storage } from '../../../../src/my-cluster/inventory.ts';
-import { fillLevelFindings } from '../../../../src/my-cluster/risks/fill-levels.ts';
-import { risksOf } from '../../../../src/my-cluster/risks/risks.ts';
+import type { Storage } from '#my-cluster/inventory.ts';
+import { fillLevelFindings } from '#my-cluster/risks/fill-levels.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
 import {
   type Case,
   clusterWith,

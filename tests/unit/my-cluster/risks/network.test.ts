@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Guest, Node, Uplink } from '../../../../src/my-cluster/inventory.ts';
-import { networkFindings } from '../../../../src/my-cluster/risks/network.ts';
+import type { Guest, Node, Uplink } from '#my-cluster/inventory.ts';
+import { networkFindings } from '#my-cluster/risks/network.ts';
 import { clusterWith, type Facts, guestOf, linesOf, nodesOf, uplinkOf, withGuest } from './support.ts';
 
 const findingsOf = (facts: Facts) => linesOf(networkFindings(clusterWith(facts)));

@@ -1,6 +1,6 @@
 /** Combines troubles in pairs, so that a rule which reports only one of them fails. */
 import { describe, expect, it } from 'vitest';
-import { risksOf } from '../../../../src/my-cluster/risks/risks.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
 import type { ClusterName } from '../fields/designs.ts';
 import { type Edit, reportOf, soundText } from '../fields/sound-clusters.ts';
 import { clusterOf } from '../support.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Pool, Vdev } from '../../../../src/my-cluster/inventory.ts';
-import { isLoneDisk, poolFindings, poolLossCauses } from '../../../../src/my-cluster/risks/pools.ts';
-import { rowFindings } from '../../../../src/my-cluster/risks/table.ts';
+import type { Pool, Vdev } from '#my-cluster/inventory.ts';
+import { isLoneDisk, poolFindings, poolLossCauses } from '#my-cluster/risks/pools.ts';
+import { rowFindings } from '#my-cluster/risks/table.ts';
 import { clusterWith, linesOf, poolOf, rowOf, vdevOf } from './support.ts';
 
 const MIRROR = vdevOf('data', 'sda', 'sdb');

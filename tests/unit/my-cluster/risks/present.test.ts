@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Guest, Storage } from '../../../../src/my-cluster/inventory.ts';
-import { currentStateFindings } from '../../../../src/my-cluster/risks/present.ts';
-import { risksOf } from '../../../../src/my-cluster/risks/risks.ts';
+import type { Guest, Storage } from '#my-cluster/inventory.ts';
+import { currentStateFindings } from '#my-cluster/risks/present.ts';
+import { risksOf } from '#my-cluster/risks/risks.ts';
 import {
   type Case,
   clusterWith,

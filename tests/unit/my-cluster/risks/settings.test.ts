@@ -1,9 +1,9 @@
 /** Releases, caches, backup schedules, stray disks and excerpts, from the pasted text to the report's sentences. */
 import { describe, expect, it } from 'vitest';
-import { neverChecked } from '../../../../src/my-cluster/sentences/never-checked.ts';
-import { riskText } from '../../../../src/my-cluster/sentences/risk-text.ts';
-import { rowText } from '../../../../src/my-cluster/sentences/row-text.ts';
-import { myClusterTexts } from '../../../../src/my-cluster/sentences/texts.ts';
+import { neverChecked } from '#my-cluster/sentences/never-checked.ts';
+import { riskText } from '#my-cluster/sentences/risk-text.ts';
+import { rowText } from '#my-cluster/sentences/row-text.ts';
+import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
 import type { ClusterName } from '../fields/designs.ts';
 import { type Edit, reportOf, soundText } from '../fields/sound-clusters.ts';
 import { clusterOf } from '../support.ts';

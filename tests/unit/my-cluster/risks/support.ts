@@ -1,10 +1,10 @@
 /** Small inventories and failure rows, and findings written as one line each. */
-import { type Assumptions, defaultAssumptions } from '../../../../src/my-cluster/assumptions.ts';
-import type { Guest, Inventory, Pool, Replica, Uplink, Vdev } from '../../../../src/my-cluster/inventory.ts';
-import type { Failure, Impact, Outcome, Row } from '../../../../src/my-cluster/report/types.ts';
-import { RISK_KINDS } from '../../../../src/my-cluster/risks/codes.ts';
-import { type ClusterIndex, type Finding, indexCluster } from '../../../../src/my-cluster/risks/finding.ts';
-import { CLUSTER_TOPICS } from '../../../../src/my-cluster/topics.ts';
+import { type Assumptions, defaultAssumptions } from '#my-cluster/assumptions.ts';
+import type { Guest, Inventory, Pool, Replica, Uplink, Vdev } from '#my-cluster/inventory.ts';
+import type { Failure, Impact, Outcome, Row } from '#my-cluster/report/types.ts';
+import { RISK_KINDS } from '#my-cluster/risks/codes.ts';
+import { type ClusterIndex, type Finding, indexCluster } from '#my-cluster/risks/finding.ts';
+import { CLUSTER_TOPICS } from '#my-cluster/topics.ts';
 import { guestOf, nodesOf } from '../remedies/support.ts';
 
 export { guestOf, nodesOf };

@@ -1,13 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Guest, LocalResource } from '../../../../src/my-cluster/inventory.ts';
-import type {
-  Doubt,
-  DownReason,
-  Outcome,
-  Row,
-  StorageImpact,
-} from '../../../../src/my-cluster/report/types.ts';
-import { rowFindings } from '../../../../src/my-cluster/risks/table.ts';
+import type { Guest, LocalResource } from '#my-cluster/inventory.ts';
+import type { Doubt, DownReason, Outcome, Row, StorageImpact } from '#my-cluster/report/types.ts';
+import { rowFindings } from '#my-cluster/risks/table.ts';
 import {
   clusterWith,
   type Facts,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Guest, Node, Storage } from '../../../../src/my-cluster/inventory.ts';
-import { failoverNodes, missingResourceFindings } from '../../../../src/my-cluster/risks/targets.ts';
+import type { Guest, Node, Storage } from '#my-cluster/inventory.ts';
+import { failoverNodes, missingResourceFindings } from '#my-cluster/risks/targets.ts';
 import { clusterWith, type Facts, guestOf, linesOf, nodesOf, poolOf, ruleOf, uplinkOf } from './support.ts';
 
 it.each<[string, Guest['rule'], string[]]>([

@@ -1,5 +1,5 @@
 /** Edits that give a sound cluster's output one trouble, by the code of its risk. */
-import type { RiskCode } from '../../../../src/my-cluster/risks/codes.ts';
+import type { RiskCode } from '#my-cluster/risks/codes.ts';
 import type { Edit } from '../fields/sound-clusters.ts';
 
 export type Troubles = Partial<Record<RiskCode, readonly Edit[]>>;

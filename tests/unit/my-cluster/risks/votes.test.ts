@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Row } from '../../../../src/my-cluster/report/types.ts';
-import { quorumCauses, voteFindings } from '../../../../src/my-cluster/risks/votes.ts';
+import type { Row } from '#my-cluster/report/types.ts';
+import { quorumCauses, voteFindings } from '#my-cluster/risks/votes.ts';
 import { type Case, clusterWith, type Facts, linesOf, nodesOf, rowOf, uplinkOf } from './support.ts';
 
 const PAIR = { nodes: nodesOf({}, {}) };

@@ -2,15 +2,15 @@
 
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ensureSession } from '../../../../src/course/script/directives.ts';
-import { kindOf } from '../../../../src/course/web-interface/menus.ts';
-import { isWebInterfaceUp } from '../../../../src/course/web-interface/press.ts';
-import { shellDefinition } from '../../../../src/shell/simulation.ts';
-import type { ShellWorld } from '../../../../src/shell/types.ts';
-import { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
-import { clusterView } from '../../../../src/widgets/workbench/picture/model/cluster.ts';
-import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';
-import { interfaceModelOf, panelOf } from '../../../../src/widgets/workbench/web-interface/view-model.ts';
+import { ensureSession } from '#course/script/directives.ts';
+import { kindOf } from '#course/web-interface/menus.ts';
+import { isWebInterfaceUp } from '#course/web-interface/press.ts';
+import { shellDefinition } from '#shell/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { Simulation } from '#simulator/kernel/simulation.ts';
+import { clusterView } from '#widgets/workbench/picture/model/cluster.ts';
+import { clusterViewTexts } from '#widgets/workbench/web-interface/texts.ts';
+import { interfaceModelOf, panelOf } from '#widgets/workbench/web-interface/view-model.ts';
 import { play, REPLICATED_VM } from './play.ts';
 import { CREATE_CONTAINER, pveCommands } from './pve-commands.ts';
 

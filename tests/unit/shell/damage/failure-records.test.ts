@@ -1,7 +1,7 @@
 /** Failures reach the journal and the task list. */
 import { describe, expect, it } from 'vitest';
-import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import { journalOf } from '../../../../src/simulator/journal.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { journalOf } from '#simulator/journal.ts';
 import { NAS_START } from '../../simulator/storage/nas-start.ts';
 import { play } from './play.ts';
 

@@ -1,9 +1,9 @@
 /** Guests notice that their storage has no space left. */
 import { describe, expect, test } from 'vitest';
-import { answersOn } from '../../../../src/course/start/readiness.ts';
-import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import { downtimes, isAnswering } from '../../../../src/simulator/guests/heartbeat.ts';
-import { obstacleOf } from '../../../../src/simulator/story/outages.ts';
+import { answersOn } from '#course/start/readiness.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { downtimes, isAnswering } from '#simulator/guests/heartbeat.ts';
+import { obstacleOf } from '#simulator/story/outages.ts';
 import { play } from './play.ts';
 
 const POOLS = `PMX1# zpool create data sda; zfs create data/guests

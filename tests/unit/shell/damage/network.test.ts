@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { answeredSpans } from '../../../../src/simulator/guests/client-reach.ts';
-import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';
-import { interfaceModelOf, panelOf } from '../../../../src/widgets/workbench/web-interface/view-model.ts';
+import { answeredSpans } from '#simulator/guests/client-reach.ts';
+import { clusterViewTexts } from '#widgets/workbench/web-interface/texts.ts';
+import { interfaceModelOf, panelOf } from '#widgets/workbench/web-interface/view-model.ts';
 import { JOIN, play, REPLICATED_VM } from './play.ts';
 
 test.each([

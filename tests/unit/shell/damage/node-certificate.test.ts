@@ -1,6 +1,6 @@
 /** A node's certificate keeps the address and names for which it was issued. */
 import { test } from 'vitest';
-import { webFingerprint } from '../../../../src/shell/programs/pvecm/certificate.ts';
+import { webFingerprint } from '#shell/programs/pvecm/certificate.ts';
 import { play } from './play.ts';
 
 const MOVED = `PMX1# sed -i 's/192.0.2.11/192.0.2.31/' /etc/network/interfaces /etc/hosts; ifreload -a

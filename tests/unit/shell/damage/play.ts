@@ -4,11 +4,11 @@
  */
 
 import { expect } from 'vitest';
-import { parseScriptLine, playLine } from '../../../../src/course/script/play.ts';
-import { startSimulation } from '../../../../src/shell/simulation.ts';
-import type { ShellWorld } from '../../../../src/shell/types.ts';
-import { memoize } from '../../../../src/simulator/kernel/memoize.ts';
-import type { JournalEntry, Simulation } from '../../../../src/simulator/kernel/simulation.ts';
+import { parseScriptLine, playLine } from '#course/script/play.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { memoize } from '#simulator/kernel/memoize.ts';
+import type { JournalEntry, Simulation } from '#simulator/kernel/simulation.ts';
 
 /** The shown session, and the last line with its output. */
 interface View {

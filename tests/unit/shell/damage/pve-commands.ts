@@ -1,9 +1,9 @@
 /** One plausible command line for every Proxmox VE command and every readable API path. */
-import { endpoints } from '../../../../src/shell/api/endpoints.ts';
-import { programs } from '../../../../src/shell/programs/index.ts';
-import type { CommandDeclaration, ParameterDeclaration } from '../../../../src/shell/pve-cli/declaration.ts';
-import type { ToolProgram } from '../../../../src/shell/pve-cli/tool.ts';
-import type { Program } from '../../../../src/shell/types.ts';
+import { endpoints } from '#shell/api/endpoints.ts';
+import { programs } from '#shell/programs/index.ts';
+import type { CommandDeclaration, ParameterDeclaration } from '#shell/pve-cli/declaration.ts';
+import type { ToolProgram } from '#shell/pve-cli/tool.ts';
+import type { Program } from '#shell/types.ts';
 
 const TEMPLATE = 'local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst';
 

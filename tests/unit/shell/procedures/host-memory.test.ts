@@ -1,6 +1,6 @@
 import { describe, it } from 'vitest';
-import { startSimulation } from '../../../../src/shell/simulation.ts';
-import { presets } from '../../../../src/simulator/scenarios/presets.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
 import { play } from '../damage/play.ts';
 import { MIGRATE, START } from './setup.ts';
 

@@ -1,7 +1,7 @@
 /** What a second operation meets while a first one is running. */
 import { describe, expect, it } from 'vitest';
-import { shellDefinition } from '../../../../src/shell/simulation.ts';
-import { locksOf } from '../../../../src/simulator/os/locks.ts';
+import { shellDefinition } from '#shell/simulation.ts';
+import { locksOf } from '#simulator/os/locks.ts';
 import { type InputStep, runUninterrupted, runWithCopies } from '../copied-world.ts';
 import { play } from '../damage/play.ts';
 import { FILL, STORAGE, VM } from './setup.ts';

@@ -1,7 +1,7 @@
 /** Admin guide, "High Availability": node maintenance. */
 import { describe, expect, it } from 'vitest';
-import { answeredSpans } from '../../../../src/simulator/guests/client-reach.ts';
-import { tasksOf } from '../../../../src/simulator/tasks/tasks.ts';
+import { answeredSpans } from '#simulator/guests/client-reach.ts';
+import { tasksOf } from '#simulator/tasks/tasks.ts';
 import { expectVotes, play } from '../damage/play.ts';
 import { REPLICATE, START, VM } from './setup.ts';
 

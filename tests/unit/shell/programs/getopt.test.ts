@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type OptionTable, readOptions } from '../../../../src/shell/programs/getopt.ts';
+import { type OptionTable, readOptions } from '#shell/programs/getopt.ts';
 
 const TABLE: OptionTable = {
   short: 'fo:v',

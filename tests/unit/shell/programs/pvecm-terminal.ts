@@ -1,12 +1,12 @@
 /** Test helper for running commands, including interactive ones, on the hosts of a cluster. */
-import { programs } from '../../../../src/shell/programs/index.ts';
-import { emptyShellState, shellSubsystem } from '../../../../src/shell/session/subsystem.ts';
-import type { ShellWorld } from '../../../../src/shell/types.ts';
-import { clusterSubsystems } from '../../../../src/simulator/cluster.ts';
-import type { Fault } from '../../../../src/simulator/hardware/types.ts';
-import { createEngine } from '../../../../src/simulator/kernel/engine.ts';
-import type { ClusterSpec } from '../../../../src/simulator/scenario.ts';
-import { type PresetName, presets } from '../../../../src/simulator/scenarios/presets.ts';
+import { programs } from '#shell/programs/index.ts';
+import { emptyShellState, shellSubsystem } from '#shell/session/subsystem.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { clusterSubsystems } from '#simulator/cluster.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import { createEngine } from '#simulator/kernel/engine.ts';
+import type { ClusterSpec } from '#simulator/scenario.ts';
+import { type PresetName, presets } from '#simulator/scenarios/presets.ts';
 import { bootedWorld } from '../../support/booted-world.ts';
 
 export interface CommandResult {

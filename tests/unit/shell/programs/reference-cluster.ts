@@ -1,7 +1,7 @@
 /** Recreates the cluster shown in the command reference's sample output: `demo` with pve1, pve2 and pve3. */
-import type { PveRelease } from '../../../../src/simulator/os/pve-releases.ts';
-import type { CorosyncConfig } from '../../../../src/simulator/quorum/types.ts';
-import type { ClusterSpec, HostSpec } from '../../../../src/simulator/scenario.ts';
+import type { PveRelease } from '#simulator/os/pve-releases.ts';
+import type { CorosyncConfig } from '#simulator/quorum/types.ts';
+import type { ClusterSpec, HostSpec } from '#simulator/scenario.ts';
 import { terminalOf } from './pvecm-terminal.ts';
 
 /** Tue Nov 22 10:15:31 2022 in Berlin. */

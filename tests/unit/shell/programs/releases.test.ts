@@ -1,7 +1,7 @@
 /** Tests the behaviour that differs on older Proxmox VE releases. */
 import { describe, expect, it } from 'vitest';
-import type { PveRelease } from '../../../../src/simulator/os/pve-releases.ts';
-import { presets } from '../../../../src/simulator/scenarios/presets.ts';
+import type { PveRelease } from '#simulator/os/pve-releases.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
 import { terminalOf } from './pvecm-terminal.ts';
 
 function clusterOn(release: PveRelease) {

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { endpoints } from '../../../../src/shell/api/endpoints.ts';
-import { programs } from '../../../../src/shell/programs/index.ts';
-import { createBackupJob } from '../../../../src/shell/programs/pvesh/backup-job.ts';
-import { setClusterOptions } from '../../../../src/shell/programs/pvesh/cluster-options.ts';
-import { nodePower } from '../../../../src/shell/programs/pvesh/node-power.ts';
-import { serviceControlCommands } from '../../../../src/shell/programs/pvesh/service-control.ts';
-import { type CommandDeclaration, optionsOf } from '../../../../src/shell/pve-cli/declaration.ts';
-import type { ToolProgram } from '../../../../src/shell/pve-cli/tool.ts';
-import { labNode } from '../../../../src/simulator/scenarios/lab-world.ts';
+import { endpoints } from '#shell/api/endpoints.ts';
+import { programs } from '#shell/programs/index.ts';
+import { createBackupJob } from '#shell/programs/pvesh/backup-job.ts';
+import { setClusterOptions } from '#shell/programs/pvesh/cluster-options.ts';
+import { nodePower } from '#shell/programs/pvesh/node-power.ts';
+import { serviceControlCommands } from '#shell/programs/pvesh/service-control.ts';
+import { type CommandDeclaration, optionsOf } from '#shell/pve-cli/declaration.ts';
+import type { ToolProgram } from '#shell/pve-cli/tool.ts';
+import { labNode } from '#simulator/scenarios/lab-world.ts';
 
 /** Starts with a capital letter, has at least two words and ends with a full stop. */
 const SENTENCE = /^[A-Z]\S* .*\.$/;

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compactJson, prettyJson } from '../../../../src/shell/pve-cli/perl-json.ts';
-import { fractionText } from '../../../../src/shell/pve-cli/renderers.ts';
-import { formatTable } from '../../../../src/shell/pve-cli/table.ts';
-import { yamlText } from '../../../../src/shell/pve-cli/yaml.ts';
-import { bytesText, durationText } from '../../../../src/simulator/os/format.ts';
+import { compactJson, prettyJson } from '#shell/pve-cli/perl-json.ts';
+import { fractionText } from '#shell/pve-cli/renderers.ts';
+import { formatTable } from '#shell/pve-cli/table.ts';
+import { yamlText } from '#shell/pve-cli/yaml.ts';
+import { bytesText, durationText } from '#simulator/os/format.ts';
 
 const NODES = `┌──────┬────────┬───────┬───────┬────────┬───────────┬──────────┬─────────────────┬────────────┐
 │ node │ status │   cpu │ level │ maxcpu │    maxmem │      mem │ ssl_fingerprint │     uptime │

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { RECOVERY_OBJECTS_PER_SECOND } from '../../../../src/simulator/ceph/copies.ts';
-import { copyCounts, ioState } from '../../../../src/simulator/ceph/groups.ts';
-import { placementGroups } from '../../../../src/simulator/ceph/placement.ts';
-import type { CephCluster } from '../../../../src/simulator/ceph/types.ts';
-import { clusterSubsystems } from '../../../../src/simulator/cluster.ts';
-import type { Fault } from '../../../../src/simulator/hardware/types.ts';
-import { createEngine } from '../../../../src/simulator/kernel/engine.ts';
-import { presets } from '../../../../src/simulator/scenarios/presets.ts';
+import { RECOVERY_OBJECTS_PER_SECOND } from '#simulator/ceph/copies.ts';
+import { copyCounts, ioState } from '#simulator/ceph/groups.ts';
+import { placementGroups } from '#simulator/ceph/placement.ts';
+import type { CephCluster } from '#simulator/ceph/types.ts';
+import { clusterSubsystems } from '#simulator/cluster.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import { createEngine } from '#simulator/kernel/engine.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
 import { bootedWorld } from '../../support/booted-world.ts';
 
 const SECOND_MS = 1000;

@@ -1,7 +1,7 @@
 /** Tests the downtime and data loss of guests with disks on Ceph when nodes fail. */
 import { describe, expect, it } from 'vitest';
-import type { ShellWorld } from '../../../../src/shell/types.ts';
-import { downtimes } from '../../../../src/simulator/guests/heartbeat.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { downtimes } from '#simulator/guests/heartbeat.ts';
 import { Console } from '../../shell/programs/system/console.ts';
 
 const SECOND_MS = 1000;

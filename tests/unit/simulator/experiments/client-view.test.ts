@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { clientView, downtimeMs, missingRecords } from '../../../../src/simulator/experiments/client-view.ts';
-import { emptyGuestsState } from '../../../../src/simulator/guests/subsystem.ts';
-import type { LostData, UptimePeriod } from '../../../../src/simulator/guests/types.ts';
-import type { SimEvent } from '../../../../src/simulator/kernel/types.ts';
+import { clientView, downtimeMs, missingRecords } from '#simulator/experiments/client-view.ts';
+import { emptyGuestsState } from '#simulator/guests/subsystem.ts';
+import type { LostData, UptimePeriod } from '#simulator/guests/types.ts';
+import type { SimEvent } from '#simulator/kernel/types.ts';
 
 const S = 1000;
 const during = { sinceMs: 0, untilMs: 100 * S };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { answeredSpans } from '../../../../src/simulator/guests/client-reach.ts';
+import { answeredSpans } from '#simulator/guests/client-reach.ts';
 
 const cable = (atMs, state) => ({
   type: 'hardware.cable',

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { startSimulation } from '../../../../src/shell/simulation.ts';
-import type { ShellWorld } from '../../../../src/shell/types.ts';
-import { downtimes, lostRecords } from '../../../../src/simulator/guests/heartbeat.ts';
-import type { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
-import { precopy, usedMemoryBytes } from '../../../../src/simulator/migration/memory.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { downtimes, lostRecords } from '#simulator/guests/heartbeat.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
+import { precopy, usedMemoryBytes } from '#simulator/migration/memory.ts';
 
 const GIB = 2 ** 30;
 const BOOT_MS = 40_000;

@@ -1,7 +1,7 @@
 /** A VM runs only on a node whose QEMU knows its machine type. */
 import { expect, test } from 'vitest';
-import { presets } from '../../../../src/simulator/scenarios/presets.ts';
-import { atRelease } from '../../../../src/simulator/scenarios/releases.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
+import { atRelease } from '#simulator/scenarios/releases.ts';
 import { play } from '../../shell/damage/play.ts';
 import { terminalOf } from '../../shell/programs/pvecm-terminal.ts';
 

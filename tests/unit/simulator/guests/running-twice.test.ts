@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { downtimes } from '../../../../src/simulator/guests/heartbeat.ts';
+import { downtimes } from '#simulator/guests/heartbeat.ts';
 import { Console } from '../../shell/programs/system/console.ts';
 
 it.each([

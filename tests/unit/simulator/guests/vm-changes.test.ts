@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { GuestConfig, GuestConfigFile } from '../../../../src/simulator/guests/config-text.ts';
-import { attachedDisks } from '../../../../src/simulator/guests/disks.ts';
-import { applyPending, withPending } from '../../../../src/simulator/guests/vm-changes.ts';
-import { drawInt } from '../../../../src/simulator/kernel/random.ts';
+import type { GuestConfig, GuestConfigFile } from '#simulator/guests/config-text.ts';
+import { attachedDisks } from '#simulator/guests/disks.ts';
+import { applyPending, withPending } from '#simulator/guests/vm-changes.ts';
+import { drawInt } from '#simulator/kernel/random.ts';
 import { testSeeds } from '../../../seed.ts';
 
 const VMID = '100';

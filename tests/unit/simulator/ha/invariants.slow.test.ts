@@ -1,8 +1,8 @@
 /** Property tests of the HA invariants, with random commands for the HA tester. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { TesterCluster } from '../../../../tools/conformance/ha/cluster.ts';
-import { runCase } from '../../../../tools/conformance/ha/run.ts';
+import type { TesterCluster } from '#tools/conformance/ha/cluster.ts';
+import { runCase } from '#tools/conformance/ha/run.ts';
 
 const NODES = ['node1', 'node2', 'node3', 'node4'];
 const SIDS = ['ct:104', 'fa:110', 'vm:101', 'vm:102', 'vm:103'];

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { chooseNode, type PlacementView } from '../../../../src/simulator/ha/placement/choose.ts';
-import { imbalance, type NodeLoad } from '../../../../src/simulator/ha/placement/loads.ts';
-import { topsisScores } from '../../../../src/simulator/ha/placement/topsis.ts';
-import { compileRules } from '../../../../src/simulator/ha/rules/compile.ts';
-import { readRules } from '../../../../src/simulator/ha/rules/parse.ts';
-import type { ServiceStatus } from '../../../../src/simulator/ha/types.ts';
+import { chooseNode, type PlacementView } from '#simulator/ha/placement/choose.ts';
+import { imbalance, type NodeLoad } from '#simulator/ha/placement/loads.ts';
+import { topsisScores } from '#simulator/ha/placement/topsis.ts';
+import { compileRules } from '#simulator/ha/rules/compile.ts';
+import { readRules } from '#simulator/ha/rules/parse.ts';
+import type { ServiceStatus } from '#simulator/ha/types.ts';
 
 const NODES = ['pve1', 'pve2', 'pve3'];
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { infeasibleRules } from '../../../../src/simulator/ha/rules/check.ts';
-import { compileRules } from '../../../../src/simulator/ha/rules/compile.ts';
-import { groupRules, withGroupFailback } from '../../../../src/simulator/ha/rules/groups.ts';
-import { readGroups, readRules } from '../../../../src/simulator/ha/rules/parse.ts';
-import { isVersionAtLeast } from '../../../../src/simulator/os/version-order.ts';
+import { infeasibleRules } from '#simulator/ha/rules/check.ts';
+import { compileRules } from '#simulator/ha/rules/compile.ts';
+import { groupRules, withGroupFailback } from '#simulator/ha/rules/groups.ts';
+import { readGroups, readRules } from '#simulator/ha/rules/parse.ts';
+import { isVersionAtLeast } from '#simulator/os/version-order.ts';
 
 const NODES = ['pve1', 'pve2', 'pve3'];
 

@@ -1,20 +1,11 @@
 /** Tests faults of power, cables, switches and paths: their effect on connectivity, and their validation. */
 import { describe, expect, test } from 'vitest';
-import {
-  faultSchema,
-  RefusedFault,
-  validateHardwareFault,
-} from '../../../../src/simulator/hardware/faults.ts';
-import {
-  canReach,
-  canReachAddress,
-  canSend,
-  findAddress,
-} from '../../../../src/simulator/hardware/reachability.ts';
-import type { Fault } from '../../../../src/simulator/hardware/types.ts';
-import { faultRefusal, injectFault } from '../../../../src/simulator/os/faults.ts';
-import { presets } from '../../../../src/simulator/scenarios/presets.ts';
-import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import { faultSchema, RefusedFault, validateHardwareFault } from '#simulator/hardware/faults.ts';
+import { canReach, canReachAddress, canSend, findAddress } from '#simulator/hardware/reachability.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import { faultRefusal, injectFault } from '#simulator/os/faults.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
+import { createWorldDriver, type WorldDriver } from '#tools/conformance/world-driver.ts';
 import { bootedWorld } from '../../support/booted-world.ts';
 
 const NET = 'corosync0';

@@ -1,10 +1,10 @@
 /** Tests power feeds, which several hosts and switches share. */
 import { describe, expect, test } from 'vitest';
-import type { Fault, HardwareState } from '../../../../src/simulator/hardware/types.ts';
-import { faultRefusal, injectFault } from '../../../../src/simulator/os/faults.ts';
-import { createWorld } from '../../../../src/simulator/scenario.ts';
-import { presets } from '../../../../src/simulator/scenarios/presets.ts';
-import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import type { Fault, HardwareState } from '#simulator/hardware/types.ts';
+import { faultRefusal, injectFault } from '#simulator/os/faults.ts';
+import { createWorld } from '#simulator/scenario.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
+import { createWorldDriver, type WorldDriver } from '#tools/conformance/world-driver.ts';
 
 function inject(actor: WorldDriver, ...faults: Fault[]): void {
   for (const fault of faults) actor.act((ctx) => injectFault(ctx, fault));

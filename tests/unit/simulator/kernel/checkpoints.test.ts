@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
+import { Simulation } from '#simulator/kernel/simulation.ts';
 import { type ToyWorld, toyDefinition } from './toy-subsystem.ts';
 
 test.each([

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { stableId } from '../../../../src/shell/programs/systemd/journal-select.ts';
-import { textSeed } from '../../../../src/simulator/kernel/random.ts';
-import { guidOf } from '../../../../src/simulator/os/stable-ids.ts';
+import { stableId } from '#shell/programs/systemd/journal-select.ts';
+import { textSeed } from '#simulator/kernel/random.ts';
+import { guidOf } from '#simulator/os/stable-ids.ts';
 
 it.each([
   ['', -2128831035, 'EF1BA973-467E-420D-A70E-0DB448901567', '350ca8af20ed70ba5dc82618cd1415b1'],

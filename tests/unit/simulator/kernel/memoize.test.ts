@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { memoize } from '../../../../src/simulator/kernel/memoize.ts';
-import { drawInt, drawInts } from '../../../../src/simulator/kernel/random.ts';
+import { memoize } from '#simulator/kernel/memoize.ts';
+import { drawInt, drawInts } from '#simulator/kernel/random.ts';
 
 test('a memoised function caches recent texts and evicts older ones', () => {
   const read: string[] = [];

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
-import { startSimulation } from '../../../../src/shell/simulation.ts';
-import { NotLoaded } from '../../../../src/simulator/kernel/not-loaded.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import { NotLoaded } from '#simulator/kernel/not-loaded.ts';
 
 it('replays the history of a resumed run only on a rewind, and only once its code has loaded', () => {
   const start = () => startSimulation('empty-pair', 1, { keepsCheckpoints: true });

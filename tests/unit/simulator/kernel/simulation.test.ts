@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { emptyKernelWorld } from '../../../../src/simulator/kernel/engine.ts';
-import { cloneWorld, Simulation } from '../../../../src/simulator/kernel/simulation.ts';
-import type { Input } from '../../../../src/simulator/kernel/types.ts';
+import { emptyKernelWorld } from '#simulator/kernel/engine.ts';
+import { cloneWorld, Simulation } from '#simulator/kernel/simulation.ts';
+import type { Input } from '#simulator/kernel/types.ts';
 import { toyDefinition } from './toy-subsystem.ts';
 
 const name = fc.constantFrom('a', 'b', 'c');

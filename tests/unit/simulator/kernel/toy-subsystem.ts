@@ -3,11 +3,11 @@
  * events.
  */
 import * as z from 'zod/mini';
-import { emptyKernelWorld } from '../../../../src/simulator/kernel/engine.ts';
-import { cloneWorld, type SimulationDefinition } from '../../../../src/simulator/kernel/simulation.ts';
-import type { KernelWorld, Subsystem } from '../../../../src/simulator/kernel/types.ts';
+import { emptyKernelWorld } from '#simulator/kernel/engine.ts';
+import { cloneWorld, type SimulationDefinition } from '#simulator/kernel/simulation.ts';
+import type { KernelWorld, Subsystem } from '#simulator/kernel/types.ts';
 
-declare module '../../../../src/simulator/kernel/types.ts' {
+declare module '#simulator/kernel/types.ts' {
   interface TimerMap {
     'toy.tick': { name: string; left: number };
   }

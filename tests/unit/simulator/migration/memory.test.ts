@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { PAUSE_LIMIT_MS, precopy } from '../../../../src/simulator/migration/memory.ts';
+import { PAUSE_LIMIT_MS, precopy } from '#simulator/migration/memory.ts';
 
 const GIB = 2 ** 30;
 const memory = fc.integer({ min: 1, max: 512 });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { ShellWorld } from '../../../../src/shell/types.ts';
-import { downtimes } from '../../../../src/simulator/guests/heartbeat.ts';
-import type { Fault } from '../../../../src/simulator/hardware/types.ts';
-import type { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { downtimes } from '#simulator/guests/heartbeat.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
 import { power, startCommand, startPair, type, wait } from '../guests-on-zfs.ts';
 
 /** Runs `qm migrate 100`, waits for it to end, and returns its log lines without timestamps. */

@@ -1,13 +1,8 @@
 import { createHash } from 'node:crypto';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { contentMd5, contentSha1, contentSha256 } from '../../../../src/simulator/os/checksums.ts';
-import {
-  contentOfBytes,
-  joinContent,
-  randomContent,
-  sliceContent,
-} from '../../../../src/simulator/os/files/content.ts';
+import { contentMd5, contentSha1, contentSha256 } from '#simulator/os/checksums.ts';
+import { contentOfBytes, joinContent, randomContent, sliceContent } from '#simulator/os/files/content.ts';
 
 describe.each([
   ['md5', contentMd5],

@@ -1,10 +1,10 @@
 /** Services, boot, shutdown and packages. */
 import { describe, expect, test } from 'vitest';
-import { journalOf, renderLog } from '../../../../src/simulator/journal.ts';
-import { reboot, shutDown } from '../../../../src/simulator/os/boot.ts';
-import { injectFault } from '../../../../src/simulator/os/faults.ts';
-import { installPackage, removePackage } from '../../../../src/simulator/os/packages.ts';
-import { unitName } from '../../../../src/simulator/os/unit-table.ts';
+import { journalOf, renderLog } from '#simulator/journal.ts';
+import { reboot, shutDown } from '#simulator/os/boot.ts';
+import { injectFault } from '#simulator/os/faults.ts';
+import { installPackage, removePackage } from '#simulator/os/packages.ts';
+import { unitName } from '#simulator/os/unit-table.ts';
 import {
   enableUnit,
   isUnitActive,
@@ -13,9 +13,9 @@ import {
   startUnit,
   stopUnit,
   unitState,
-} from '../../../../src/simulator/os/units.ts';
-import { type PresetName, presets } from '../../../../src/simulator/scenarios/presets.ts';
-import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
+} from '#simulator/os/units.ts';
+import { type PresetName, presets } from '#simulator/scenarios/presets.ts';
+import { createWorldDriver, type WorldDriver } from '#tools/conformance/world-driver.ts';
 import { bootedWorld } from '../../support/booted-world.ts';
 
 function lab(name: PresetName = 'pair'): WorldDriver {

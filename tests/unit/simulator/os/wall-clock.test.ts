@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { DEFAULT_TIMEZONE, systemdTimestamp, toWallTime } from '../../../../src/simulator/os/wall-clock.ts';
+import { DEFAULT_TIMEZONE, systemdTimestamp, toWallTime } from '#simulator/os/wall-clock.ts';
 
 describe('the computed default time zone', () => {
   it('agrees with the time zone database around every daylight saving transition', () => {

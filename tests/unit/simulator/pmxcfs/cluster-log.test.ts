@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { writeClusterLog } from '../../../../src/simulator/pmxcfs/cluster-log.ts';
+import { writeClusterLog } from '#simulator/pmxcfs/cluster-log.ts';
 import { createPmxcfsLab, type PmxcfsLab } from './lab.ts';
 
 interface Line {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { LOCAL_COROSYNC_CONF } from '../../../../src/simulator/pmxcfs/corosync-conf.ts';
-import { clusterFileSystem } from '../../../../src/simulator/pmxcfs/filesystem.ts';
-import { corosyncConfig, quorumView } from '../../../../src/simulator/quorum/views.ts';
+import { LOCAL_COROSYNC_CONF } from '#simulator/pmxcfs/corosync-conf.ts';
+import { clusterFileSystem } from '#simulator/pmxcfs/filesystem.ts';
+import { corosyncConfig, quorumView } from '#simulator/quorum/views.ts';
 import { createPmxcfsLab, type PmxcfsLab } from './lab.ts';
 
 const CONF = '/etc/pve/corosync.conf';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { startUnit, stopUnit } from '../../../../src/simulator/os/units.ts';
-import { clusterFileSystem } from '../../../../src/simulator/pmxcfs/filesystem.ts';
+import { startUnit, stopUnit } from '#simulator/os/units.ts';
+import { clusterFileSystem } from '#simulator/pmxcfs/filesystem.ts';
 import { createPmxcfsLab, type PmxcfsLab } from './lab.ts';
 
 const MEBIBYTE = 1024 * 1024;

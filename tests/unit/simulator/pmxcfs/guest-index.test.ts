@@ -1,13 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import {
-  copyDatabase,
-  deleteEntry,
-  emptyDatabase,
-  moveEntry,
-  putEntry,
-} from '../../../../src/simulator/pmxcfs/database.ts';
-import { guestsOf } from '../../../../src/simulator/pmxcfs/guests.ts';
+import { copyDatabase, deleteEntry, emptyDatabase, moveEntry, putEntry } from '#simulator/pmxcfs/database.ts';
+import { guestsOf } from '#simulator/pmxcfs/guests.ts';
 
 const path = fc.constantFrom(
   'nodes/PMX1/qemu-server/100.conf',

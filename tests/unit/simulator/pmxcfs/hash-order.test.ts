@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { hashTableOrder } from '../../../../src/simulator/pmxcfs/hash-order.ts';
+import { hashTableOrder } from '#simulator/pmxcfs/hash-order.ts';
 
 describe('hashTableOrder', () => {
   it('matches the recorded order', () => {

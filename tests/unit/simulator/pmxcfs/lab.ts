@@ -1,12 +1,12 @@
 /** Test helper for pmxcfs: a cluster with direct access to `/etc/pve`, without a shell. */
-import type { World } from '../../../../src/simulator/cluster.ts';
-import type { Fault } from '../../../../src/simulator/hardware/types.ts';
-import type { Context } from '../../../../src/simulator/kernel/types.ts';
-import { injectFault } from '../../../../src/simulator/os/faults.ts';
-import type { FileResult } from '../../../../src/simulator/os/types.ts';
-import { clusterFileSystem } from '../../../../src/simulator/pmxcfs/filesystem.ts';
-import { type PresetName, presets } from '../../../../src/simulator/scenarios/presets.ts';
-import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import type { World } from '#simulator/cluster.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import type { Context } from '#simulator/kernel/types.ts';
+import { injectFault } from '#simulator/os/faults.ts';
+import type { FileResult } from '#simulator/os/types.ts';
+import { clusterFileSystem } from '#simulator/pmxcfs/filesystem.ts';
+import { type PresetName, presets } from '#simulator/scenarios/presets.ts';
+import { createWorldDriver, type WorldDriver } from '#tools/conformance/world-driver.ts';
 import { bootedWorld } from '../../support/booted-world.ts';
 
 export interface PmxcfsLab extends WorldDriver {

@@ -1,10 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import {
-  acquireLock,
-  LOCK_LIFETIME_MS,
-  releaseLock,
-  renewLock,
-} from '../../../../src/simulator/pmxcfs/locks.ts';
+import { acquireLock, LOCK_LIFETIME_MS, releaseLock, renewLock } from '#simulator/pmxcfs/locks.ts';
 import { createPmxcfsLab } from './lab.ts';
 
 /** The first attempt removes an expired lock, so the second shows whether it had expired. */

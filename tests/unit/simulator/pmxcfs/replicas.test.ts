@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isWritable, processGroupOf } from '../../../../src/simulator/pmxcfs/cluster-status.ts';
-import { clusterFileSystem } from '../../../../src/simulator/pmxcfs/filesystem.ts';
-import { guestsOf } from '../../../../src/simulator/pmxcfs/guests.ts';
-import { quorumView } from '../../../../src/simulator/quorum/views.ts';
+import { isWritable, processGroupOf } from '#simulator/pmxcfs/cluster-status.ts';
+import { clusterFileSystem } from '#simulator/pmxcfs/filesystem.ts';
+import { guestsOf } from '#simulator/pmxcfs/guests.ts';
+import { quorumView } from '#simulator/quorum/views.ts';
 import { createPmxcfsLab, type PmxcfsLab } from './lab.ts';
 
 const HOSTS = ['PMX1', 'PMX2', 'PMX3'] as const;

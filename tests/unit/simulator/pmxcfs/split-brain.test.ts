@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { stopUnit } from '../../../../src/simulator/os/units.ts';
-import { setExpectedVotes } from '../../../../src/simulator/quorum/operations.ts';
+import { stopUnit } from '#simulator/os/units.ts';
+import { setExpectedVotes } from '#simulator/quorum/operations.ts';
 import { createPmxcfsLab, type PmxcfsLab } from './lab.ts';
 
 function cut(lab: PmxcfsLab): void {

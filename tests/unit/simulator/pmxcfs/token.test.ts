@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { startSimulation } from '../../../../src/shell/simulation.ts';
-import type { Fault } from '../../../../src/simulator/hardware/types.ts';
-import { isTokenLost } from '../../../../src/simulator/pmxcfs/token.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import { isTokenLost } from '#simulator/pmxcfs/token.ts';
 
 it('blocks writes on a node that is still forming a membership, even if it reaches all others again', () => {
   const simulation = startSimulation('trio');

@@ -1,10 +1,10 @@
 /** Clusters for the tests: nodes n1, n2, … with one link, a witness w with qnetd, everything started. */
-import type { Fault } from '../../../../src/simulator/hardware/types.ts';
-import { injectFault } from '../../../../src/simulator/os/faults.ts';
-import type { CorosyncConfig, QuorumView } from '../../../../src/simulator/quorum/types.ts';
-import { quorumView } from '../../../../src/simulator/quorum/views.ts';
-import type { ClusterSpec, HostSpec } from '../../../../src/simulator/scenario.ts';
-import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import { injectFault } from '#simulator/os/faults.ts';
+import type { CorosyncConfig, QuorumView } from '#simulator/quorum/types.ts';
+import { quorumView } from '#simulator/quorum/views.ts';
+import type { ClusterSpec, HostSpec } from '#simulator/scenario.ts';
+import { createWorldDriver, type WorldDriver } from '#tools/conformance/world-driver.ts';
 import { bootedWorld } from '../../support/booted-world.ts';
 
 export interface ClusterOptions {

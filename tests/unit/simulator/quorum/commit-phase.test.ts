@@ -3,7 +3,7 @@
  * consensus; four nodes take 3250 and 3900 ms.
  */
 import { describe, expect, test } from 'vitest';
-import type { WorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import type { WorldDriver } from '#tools/conformance/world-driver.ts';
 import { startCluster, viewOf } from './cluster.ts';
 import { between, cut, observe, plug, ringsOf, stop, unplug } from './observe.ts';
 

@@ -1,17 +1,12 @@
 /** What corosync and corosync-qdevice accept in corosync.conf, and how they read it. */
 import { describe, expect, test } from 'vitest';
-import { formatCorosyncConfig, parseCorosyncConfig } from '../../../../src/simulator/quorum/config.ts';
-import {
-  authkeyText,
-  checkConfig,
-  checkServices,
-  votequorumError,
-} from '../../../../src/simulator/quorum/config-check.ts';
-import { ignoredCorosyncSettings } from '../../../../src/simulator/quorum/config-keys.ts';
-import { deviceStartError } from '../../../../src/simulator/quorum/qdevice-requirements.ts';
-import { consensusMs, tokenMs, tokenWarningMs } from '../../../../src/simulator/quorum/timing.ts';
-import type { CorosyncConfig, DeviceConfig } from '../../../../src/simulator/quorum/types.ts';
-import { createWorld } from '../../../../src/simulator/scenario.ts';
+import { formatCorosyncConfig, parseCorosyncConfig } from '#simulator/quorum/config.ts';
+import { authkeyText, checkConfig, checkServices, votequorumError } from '#simulator/quorum/config-check.ts';
+import { ignoredCorosyncSettings } from '#simulator/quorum/config-keys.ts';
+import { deviceStartError } from '#simulator/quorum/qdevice-requirements.ts';
+import { consensusMs, tokenMs, tokenWarningMs } from '#simulator/quorum/timing.ts';
+import type { CorosyncConfig, DeviceConfig } from '#simulator/quorum/types.ts';
+import { createWorld } from '#simulator/scenario.ts';
 import { type ClusterOptions, clusterConfig, clusterSpec } from './cluster.ts';
 import { writeFile } from './observe.ts';
 

@@ -2,14 +2,14 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { formatCorosyncConfig, parseCorosyncConfig } from '../../../../src/simulator/quorum/config.ts';
-import { checkConfig, checkServices } from '../../../../src/simulator/quorum/config-check.ts';
-import { parseConfigText } from '../../../../src/simulator/quorum/config-text.ts';
-import type { CorosyncConfig } from '../../../../src/simulator/quorum/types.ts';
-import { createWorld } from '../../../../src/simulator/scenario.ts';
-import { LAB } from '../../../../src/simulator/scenarios/lab-world.ts';
-import { loadRecordings } from '../../../../tools/conformance/load.ts';
-import type { QuorumRecording } from '../../../../tools/conformance/recording.ts';
+import { formatCorosyncConfig, parseCorosyncConfig } from '#simulator/quorum/config.ts';
+import { checkConfig, checkServices } from '#simulator/quorum/config-check.ts';
+import { parseConfigText } from '#simulator/quorum/config-text.ts';
+import type { CorosyncConfig } from '#simulator/quorum/types.ts';
+import { createWorld } from '#simulator/scenario.ts';
+import { LAB } from '#simulator/scenarios/lab-world.ts';
+import { loadRecordings } from '#tools/conformance/load.ts';
+import type { QuorumRecording } from '#tools/conformance/recording.ts';
 
 const TWO_NODES = `logging {
   debug: off

@@ -3,10 +3,10 @@
  * consensus timeout of 3600 ms.
  */
 import { expect, test } from 'vitest';
-import type { EventType } from '../../../../src/simulator/kernel/types.ts';
-import { dropFile } from '../../../../src/simulator/os/files/local-space.ts';
-import { CERTIFICATES } from '../../../../src/simulator/quorum/qdevice-requirements.ts';
-import type { WorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import type { EventType } from '#simulator/kernel/types.ts';
+import { dropFile } from '#simulator/os/files/local-space.ts';
+import { CERTIFICATES } from '#simulator/quorum/qdevice-requirements.ts';
+import type { WorldDriver } from '#tools/conformance/world-driver.ts';
 import { startCluster } from './cluster.ts';
 import { type Action, cut, observe, pair, plug, start, stop, unplug } from './observe.ts';
 

@@ -1,11 +1,11 @@
 /** The same seed and inputs always give the same World, also after rewinding and replaying. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { clusterSubsystems, type World } from '../../../../src/simulator/cluster.ts';
-import type { Fault } from '../../../../src/simulator/hardware/types.ts';
-import { cloneWorld, Simulation } from '../../../../src/simulator/kernel/simulation.ts';
-import { createWorld } from '../../../../src/simulator/scenario.ts';
-import { presets } from '../../../../src/simulator/scenarios/presets.ts';
+import { clusterSubsystems, type World } from '#simulator/cluster.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import { cloneWorld, Simulation } from '#simulator/kernel/simulation.ts';
+import { createWorld } from '#simulator/scenario.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
 import { testSeed } from '../../../seed.ts';
 
 const host = fc.constantFrom('PMX1', 'PMX2', 'zeuge');

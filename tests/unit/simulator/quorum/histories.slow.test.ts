@@ -4,12 +4,12 @@
  */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { cloneWorld } from '../../../../src/simulator/kernel/simulation.ts';
-import { killUnit, startUnit, stopUnit } from '../../../../src/simulator/os/units.ts';
-import { setExpectedVotes } from '../../../../src/simulator/quorum/operations.ts';
-import type { CorosyncConfig } from '../../../../src/simulator/quorum/types.ts';
-import { type ClusterSpec, createWorld } from '../../../../src/simulator/scenario.ts';
-import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import { cloneWorld } from '#simulator/kernel/simulation.ts';
+import { killUnit, startUnit, stopUnit } from '#simulator/os/units.ts';
+import { setExpectedVotes } from '#simulator/quorum/operations.ts';
+import type { CorosyncConfig } from '#simulator/quorum/types.ts';
+import { type ClusterSpec, createWorld } from '#simulator/scenario.ts';
+import { createWorldDriver, type WorldDriver } from '#tools/conformance/world-driver.ts';
 import { testSeed } from '../../../seed.ts';
 import { clusterSpec, inject, memberIds, nodeName, viewOf, wait } from './cluster.ts';
 import { type ModelOptions, ReferenceModel } from './reference-model.ts';

@@ -1,6 +1,6 @@
 /** How a node handles Totem's join messages (`memb_join_process` in totemsrp.c). */
 import { expect, test } from 'vitest';
-import { isHeldUpBy, leavesRingBecauseOf, onJoinMessage } from '../../../../src/simulator/quorum/join.ts';
+import { isHeldUpBy, leavesRingBecauseOf, onJoinMessage } from '#simulator/quorum/join.ts';
 
 type Gatherer = Parameters<typeof onJoinMessage>[0];
 

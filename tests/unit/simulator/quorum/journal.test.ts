@@ -1,9 +1,9 @@
 /** What corosync logs about a start, a failure and a shutdown, in the order and wording of corosync 3.1. */
 import { expect, test } from 'vitest';
-import { linesFor, PRIORITY } from '../../../../src/simulator/os/log-line.ts';
-import { startUnit, stopUnit } from '../../../../src/simulator/os/units.ts';
-import { CONFIG_PATH } from '../../../../src/simulator/quorum/config-check.ts';
-import { quorumLog } from '../../../../src/simulator/quorum/log.ts';
+import { linesFor, PRIORITY } from '#simulator/os/log-line.ts';
+import { startUnit, stopUnit } from '#simulator/os/units.ts';
+import { CONFIG_PATH } from '#simulator/quorum/config-check.ts';
+import { quorumLog } from '#simulator/quorum/log.ts';
 import { clusterConfig, startCluster } from './cluster.ts';
 import { observe, plug, startTwoLinks, unplug, writeConfig, writeFile } from './observe.ts';
 

@@ -1,12 +1,6 @@
 /** knet's links: which ones work, how soon a change is noticed, and what it does to the ring. */
 import { describe, expect, test } from 'vitest';
-import {
-  isQuorate,
-  isRegrouping,
-  linkViews,
-  nodeName,
-  shownRing,
-} from '../../../../src/simulator/quorum/views.ts';
+import { isQuorate, isRegrouping, linkViews, nodeName, shownRing } from '#simulator/quorum/views.ts';
 import { clusterConfig, inject, memberIds, startCluster, viewOf, wait } from './cluster.ts';
 import {
   type Action,

@@ -1,8 +1,8 @@
 /** Totem's membership protocol when changes overlap. Three nodes lose the token after 3125 ms, and then wait 3750 ms. */
 import { expect, test } from 'vitest';
-import { stopUnit } from '../../../../src/simulator/os/units.ts';
-import { setExpectedVotes } from '../../../../src/simulator/quorum/operations.ts';
-import type { WorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import { stopUnit } from '#simulator/os/units.ts';
+import { setExpectedVotes } from '#simulator/quorum/operations.ts';
+import type { WorldDriver } from '#tools/conformance/world-driver.ts';
 import { clusterConfig, inject, memberIds, startCluster, viewOf } from './cluster.ts';
 import { between, cut, observe, plug, ringsOf, start, stop, unplug, writeConfig } from './observe.ts';
 

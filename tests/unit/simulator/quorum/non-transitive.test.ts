@@ -1,8 +1,8 @@
 /** With non-transitive connectivity, memberships keep re-forming as in totem, and settle once the network is healed. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Ring } from '../../../../src/simulator/quorum/state.ts';
-import type { WorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import type { Ring } from '#simulator/quorum/state.ts';
+import type { WorldDriver } from '#tools/conformance/world-driver.ts';
 import { inject, memberIds, nodeName, startCluster, viewOf, wait } from './cluster.ts';
 
 const CONSENSUS_MS = 3750;

@@ -1,19 +1,19 @@
 /** Acts on a running test cluster, and reads the events and journal lines that follow. */
 import { expect } from 'vitest';
-import type { World } from '../../../../src/simulator/cluster.ts';
-import type { Fault } from '../../../../src/simulator/hardware/types.ts';
-import type { EventType, SimEvent } from '../../../../src/simulator/kernel/types.ts';
-import { placeFile } from '../../../../src/simulator/os/files/local-space.ts';
-import { linesFor } from '../../../../src/simulator/os/log-line.ts';
-import { startUnit, stopUnit } from '../../../../src/simulator/os/units.ts';
-import { formatCorosyncConfig } from '../../../../src/simulator/quorum/config.ts';
-import { CONFIG_PATH } from '../../../../src/simulator/quorum/config-check.ts';
-import { quorumLog } from '../../../../src/simulator/quorum/log.ts';
-import type { CorosyncConfig, DeviceConfig } from '../../../../src/simulator/quorum/types.ts';
-import { qnetdView } from '../../../../src/simulator/quorum/views.ts';
-import { createWorld } from '../../../../src/simulator/scenario.ts';
-import { isEventOfType } from '../../../../src/simulator/story/event-steps.ts';
-import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import type { World } from '#simulator/cluster.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import type { EventType, SimEvent } from '#simulator/kernel/types.ts';
+import { placeFile } from '#simulator/os/files/local-space.ts';
+import { linesFor } from '#simulator/os/log-line.ts';
+import { startUnit, stopUnit } from '#simulator/os/units.ts';
+import { formatCorosyncConfig } from '#simulator/quorum/config.ts';
+import { CONFIG_PATH } from '#simulator/quorum/config-check.ts';
+import { quorumLog } from '#simulator/quorum/log.ts';
+import type { CorosyncConfig, DeviceConfig } from '#simulator/quorum/types.ts';
+import { qnetdView } from '#simulator/quorum/views.ts';
+import { createWorld } from '#simulator/scenario.ts';
+import { isEventOfType } from '#simulator/story/event-steps.ts';
+import { createWorldDriver, type WorldDriver } from '#tools/conformance/world-driver.ts';
 import { type ClusterOptions, clusterConfig, clusterSpec, inject, startCluster, wait } from './cluster.ts';
 
 export type Action = Fault | Parameters<WorldDriver['act']>[0];

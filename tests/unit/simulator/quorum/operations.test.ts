@@ -1,17 +1,12 @@
 /** Reloading the configuration and changing the votes of a running cluster. */
 import { describe, expect, test } from 'vitest';
-import { restartUnit, stopUnit } from '../../../../src/simulator/os/units.ts';
-import { formatCorosyncConfig } from '../../../../src/simulator/quorum/config.ts';
-import { AUTHKEY_PATH, authkeyText, CONFIG_PATH } from '../../../../src/simulator/quorum/config-check.ts';
-import {
-  killNode,
-  reloadConfig,
-  setDeviceVotes,
-  setExpectedVotes,
-} from '../../../../src/simulator/quorum/operations.ts';
-import type { CorosyncConfig } from '../../../../src/simulator/quorum/types.ts';
-import { corosyncConfig, linkViews } from '../../../../src/simulator/quorum/views.ts';
-import type { WorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import { restartUnit, stopUnit } from '#simulator/os/units.ts';
+import { formatCorosyncConfig } from '#simulator/quorum/config.ts';
+import { AUTHKEY_PATH, authkeyText, CONFIG_PATH } from '#simulator/quorum/config-check.ts';
+import { killNode, reloadConfig, setDeviceVotes, setExpectedVotes } from '#simulator/quorum/operations.ts';
+import type { CorosyncConfig } from '#simulator/quorum/types.ts';
+import { corosyncConfig, linkViews } from '#simulator/quorum/views.ts';
+import type { WorldDriver } from '#tools/conformance/world-driver.ts';
 import { clusterConfig, startCluster, viewOf } from './cluster.ts';
 import { between, observe, startTwoLinks, twoLinkConfig, unplug, writeConfig, writeFile } from './observe.ts';
 

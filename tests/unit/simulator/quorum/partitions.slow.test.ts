@@ -2,10 +2,10 @@
  * Checks the partitions of clusters of up to seven nodes against an independent implementation of the quorum rules.
  */
 import { describe, expect, test } from 'vitest';
-import type { Fault } from '../../../../src/simulator/hardware/types.ts';
-import { cloneWorld } from '../../../../src/simulator/kernel/simulation.ts';
-import { createWorld } from '../../../../src/simulator/scenario.ts';
-import { createWorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import { cloneWorld } from '#simulator/kernel/simulation.ts';
+import { createWorld } from '#simulator/scenario.ts';
+import { createWorldDriver } from '#tools/conformance/world-driver.ts';
 import { quota } from '../../support/quota.ts';
 import { type ClusterOptions, clusterSpec, inject, memberIds, nodeName, viewOf, wait } from './cluster.ts';
 

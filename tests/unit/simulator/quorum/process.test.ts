@@ -1,20 +1,14 @@
 /** Tests individual corosync operations: start, join, reload and kill. */
 
 import { describe, expect, test } from 'vitest';
-import { dropFile, placeFile } from '../../../../src/simulator/os/files/local-space.ts';
-import { startUnit, stopUnit, unitState } from '../../../../src/simulator/os/units.ts';
-import { formatCorosyncConfig } from '../../../../src/simulator/quorum/config.ts';
-import { AUTHKEY_PATH, CONFIG_PATH } from '../../../../src/simulator/quorum/config-check.ts';
-import { killNode, reloadConfig, setExpectedVotes } from '../../../../src/simulator/quorum/operations.ts';
-import {
-  isQuorate,
-  linkViews,
-  qdeviceView,
-  qnetdView,
-  quorumView,
-} from '../../../../src/simulator/quorum/views.ts';
-import { createWorld } from '../../../../src/simulator/scenario.ts';
-import type { WorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import { dropFile, placeFile } from '#simulator/os/files/local-space.ts';
+import { startUnit, stopUnit, unitState } from '#simulator/os/units.ts';
+import { formatCorosyncConfig } from '#simulator/quorum/config.ts';
+import { AUTHKEY_PATH, CONFIG_PATH } from '#simulator/quorum/config-check.ts';
+import { killNode, reloadConfig, setExpectedVotes } from '#simulator/quorum/operations.ts';
+import { isQuorate, linkViews, qdeviceView, qnetdView, quorumView } from '#simulator/quorum/views.ts';
+import { createWorld } from '#simulator/scenario.ts';
+import type { WorldDriver } from '#tools/conformance/world-driver.ts';
 import { clusterConfig, clusterSpec, inject, memberIds, startCluster, viewOf, wait } from './cluster.ts';
 
 function writeConfig(actor: WorldDriver, host: string, text: string): void {

@@ -1,13 +1,13 @@
 /** corosync-qdevice: when it withdraws its vote and casts it again. */
 
 import { describe, expect, test } from 'vitest';
-import { dropFile } from '../../../../src/simulator/os/files/local-space.ts';
-import { restartUnit, unitState } from '../../../../src/simulator/os/units.ts';
-import { reloadConfig } from '../../../../src/simulator/quorum/operations.ts';
-import { receiveAnswer } from '../../../../src/simulator/quorum/qdevice.ts';
-import { CERTIFICATES } from '../../../../src/simulator/quorum/qdevice-requirements.ts';
-import { nextAttemptMs } from '../../../../src/simulator/quorum/timing.ts';
-import { qdeviceView, qnetdView, quorumView } from '../../../../src/simulator/quorum/views.ts';
+import { dropFile } from '#simulator/os/files/local-space.ts';
+import { restartUnit, unitState } from '#simulator/os/units.ts';
+import { reloadConfig } from '#simulator/quorum/operations.ts';
+import { receiveAnswer } from '#simulator/quorum/qdevice.ts';
+import { CERTIFICATES } from '#simulator/quorum/qdevice-requirements.ts';
+import { nextAttemptMs } from '#simulator/quorum/timing.ts';
+import { qdeviceView, qnetdView, quorumView } from '#simulator/quorum/views.ts';
 import { clusterConfig, startCluster, viewOf } from './cluster.ts';
 import {
   type Action,

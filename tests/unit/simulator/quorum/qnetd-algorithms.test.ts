@@ -1,12 +1,8 @@
 /** The decisions of ffsplit and lms, as corosync-qdevice(8) describes them. */
 import { describe, expect, test } from 'vitest';
-import {
-  ffsplitWinner,
-  isMembershipStable,
-  lmsBallot,
-} from '../../../../src/simulator/quorum/qnetd-algorithms.ts';
-import type { QnetdClient, QnetdCluster } from '../../../../src/simulator/quorum/state.ts';
-import { type Split, steadyState } from '../../../../src/simulator/quorum/steady-state.ts';
+import { ffsplitWinner, isMembershipStable, lmsBallot } from '#simulator/quorum/qnetd-algorithms.ts';
+import type { QnetdClient, QnetdCluster } from '#simulator/quorum/state.ts';
+import { type Split, steadyState } from '#simulator/quorum/steady-state.ts';
 
 const idsOf = (digits: string) => [...digits].map(Number);
 

@@ -1,11 +1,11 @@
 /** qnetd in a running cluster: its clients, its votes and its certificate database. */
 import { describe, expect, test } from 'vitest';
-import { dropFile } from '../../../../src/simulator/os/files/local-space.ts';
-import { restartUnit, stopUnit, unitState } from '../../../../src/simulator/os/units.ts';
-import { CERTIFICATES, QNETD_STORE } from '../../../../src/simulator/quorum/qdevice-requirements.ts';
-import { receiveQuorum } from '../../../../src/simulator/quorum/qnetd.ts';
-import { createQnetdStore } from '../../../../src/simulator/quorum/qnetd-store.ts';
-import { isRegrouping } from '../../../../src/simulator/quorum/views.ts';
+import { dropFile } from '#simulator/os/files/local-space.ts';
+import { restartUnit, stopUnit, unitState } from '#simulator/os/units.ts';
+import { CERTIFICATES, QNETD_STORE } from '#simulator/quorum/qdevice-requirements.ts';
+import { receiveQuorum } from '#simulator/quorum/qnetd.ts';
+import { createQnetdStore } from '#simulator/quorum/qnetd-store.ts';
+import { isRegrouping } from '#simulator/quorum/views.ts';
 import { startCluster, viewOf } from './cluster.ts';
 import { ballotsOf, between, clientsOf, observe, pair, plug, split, start, stop, unplug } from './observe.ts';
 

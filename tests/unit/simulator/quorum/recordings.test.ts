@@ -1,8 +1,8 @@
 /** Compares the simulator with recordings of corosync 3.1.7: votes, quorum, flags and members of every node. */
 import { describe, expect, test } from 'vitest';
-import { loadRecordings } from '../../../../tools/conformance/load.ts';
-import { createQuorumLab, executeStep, observeQuorum } from '../../../../tools/conformance/quorum-lab.ts';
-import type { ObservedNode, QuorumRecording } from '../../../../tools/conformance/recording.ts';
+import { loadRecordings } from '#tools/conformance/load.ts';
+import { createQuorumLab, executeStep, observeQuorum } from '#tools/conformance/quorum-lab.ts';
+import type { ObservedNode, QuorumRecording } from '#tools/conformance/recording.ts';
 
 const recordings = loadRecordings('tests/recordings/quorum').flatMap((entry) =>
   entry.family === 'quorum' ? [entry.recording] : [],

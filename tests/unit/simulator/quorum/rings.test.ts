@@ -1,10 +1,10 @@
 /** What counts as a working ring, and what waits while one member is no longer part of it. */
 import { describe, expect, test } from 'vitest';
-import { connectionsOf, runningProcesses } from '../../../../src/simulator/quorum/paths.ts';
-import { reportToQnetd } from '../../../../src/simulator/quorum/qdevice.ts';
-import { isRingIntact, ringPeers } from '../../../../src/simulator/quorum/rings.ts';
-import type { CorosyncProcess } from '../../../../src/simulator/quorum/state.ts';
-import { finishSync } from '../../../../src/simulator/quorum/sync.ts';
+import { connectionsOf, runningProcesses } from '#simulator/quorum/paths.ts';
+import { reportToQnetd } from '#simulator/quorum/qdevice.ts';
+import { isRingIntact, ringPeers } from '#simulator/quorum/rings.ts';
+import type { CorosyncProcess } from '#simulator/quorum/state.ts';
+import { finishSync } from '#simulator/quorum/sync.ts';
 import { startCluster } from './cluster.ts';
 import { observe, pair, start } from './observe.ts';
 

@@ -4,13 +4,13 @@
  */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Fault } from '../../../../src/simulator/hardware/types.ts';
-import { cloneWorld } from '../../../../src/simulator/kernel/simulation.ts';
-import { faultRefusal } from '../../../../src/simulator/os/faults.ts';
-import { startUnit } from '../../../../src/simulator/os/units.ts';
-import { quorumView } from '../../../../src/simulator/quorum/views.ts';
-import { createWorld } from '../../../../src/simulator/scenario.ts';
-import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import { cloneWorld } from '#simulator/kernel/simulation.ts';
+import { faultRefusal } from '#simulator/os/faults.ts';
+import { startUnit } from '#simulator/os/units.ts';
+import { quorumView } from '#simulator/quorum/views.ts';
+import { createWorld } from '#simulator/scenario.ts';
+import { createWorldDriver, type WorldDriver } from '#tools/conformance/world-driver.ts';
 import { testSeed } from '../../../seed.ts';
 import { type ClusterOptions, clusterSpec, inject, viewOf, wait } from './cluster.ts';
 

@@ -1,9 +1,9 @@
 /** A timer belongs to the process and the situation that started it, and has no effect once they are gone. */
 import { expect, test } from 'vitest';
-import type { EventType, TimerKind } from '../../../../src/simulator/kernel/types.ts';
-import { restartUnit, unitState } from '../../../../src/simulator/os/units.ts';
-import { reloadConfig } from '../../../../src/simulator/quorum/operations.ts';
-import type { WorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import type { EventType, TimerKind } from '#simulator/kernel/types.ts';
+import { restartUnit, unitState } from '#simulator/os/units.ts';
+import { reloadConfig } from '#simulator/quorum/operations.ts';
+import type { WorldDriver } from '#tools/conformance/world-driver.ts';
 import { clusterConfig, startCluster, viewOf } from './cluster.ts';
 import { type Action, between, observe, pair, plug, start, stop, unplug, writeConfig } from './observe.ts';
 

@@ -1,8 +1,8 @@
 /** auto_tie_breaker and uneven votes in every split into two. */
 import { describe, expect, test } from 'vitest';
-import { cloneWorld } from '../../../../src/simulator/kernel/simulation.ts';
-import { createWorld } from '../../../../src/simulator/scenario.ts';
-import { createWorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import { cloneWorld } from '#simulator/kernel/simulation.ts';
+import { createWorld } from '#simulator/scenario.ts';
+import { createWorldDriver } from '#tools/conformance/world-driver.ts';
 import { type ClusterOptions, clusterSpec, inject, nodeName, viewOf, wait } from './cluster.ts';
 
 const SETTLED_MS = 20_000;

@@ -1,9 +1,9 @@
 /** Compares simulated timings over many seeds with the ranges measured on corosync 3.1.7. */
 import { describe, expect, test } from 'vitest';
-import type { EventType } from '../../../../src/simulator/kernel/types.ts';
-import { killUnit, startUnit, stopUnit } from '../../../../src/simulator/os/units.ts';
-import { createWorld } from '../../../../src/simulator/scenario.ts';
-import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import type { EventType } from '#simulator/kernel/types.ts';
+import { killUnit, startUnit, stopUnit } from '#simulator/os/units.ts';
+import { createWorld } from '#simulator/scenario.ts';
+import { createWorldDriver, type WorldDriver } from '#tools/conformance/world-driver.ts';
 import { type ClusterOptions, clusterSpec, inject, viewOf, wait } from './cluster.ts';
 
 const SEEDS = Array.from({ length: 40 }, (_, index) => index + 1);

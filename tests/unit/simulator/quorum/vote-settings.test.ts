@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { CorosyncConfig } from '../../../../src/simulator/quorum/types.ts';
-import { rereadVoteSettings, startVotequorum } from '../../../../src/simulator/quorum/vote-settings.ts';
-import { ownNode } from '../../../../src/simulator/quorum/votequorum.ts';
+import type { CorosyncConfig } from '#simulator/quorum/types.ts';
+import { rereadVoteSettings, startVotequorum } from '#simulator/quorum/vote-settings.ts';
+import { ownNode } from '#simulator/quorum/votequorum.ts';
 import { type ClusterOptions, clusterConfig } from './cluster.ts';
 
 describe('a reload', () => {

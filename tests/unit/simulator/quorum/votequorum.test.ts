@@ -1,8 +1,8 @@
 /** The rules of votequorum(5) on one node, without a World. */
 import { describe, expect, test } from 'vitest';
-import type { Votequorum } from '../../../../src/simulator/quorum/state.ts';
-import type { CorosyncConfig } from '../../../../src/simulator/quorum/types.ts';
-import { rereadVoteSettings, startVotequorum } from '../../../../src/simulator/quorum/vote-settings.ts';
+import type { Votequorum } from '#simulator/quorum/state.ts';
+import type { CorosyncConfig } from '#simulator/quorum/types.ts';
+import { rereadVoteSettings, startVotequorum } from '#simulator/quorum/vote-settings.ts';
 import {
   applyLastManStanding,
   enterRing,
@@ -14,7 +14,7 @@ import {
   receiveNodeInfo,
   setExpected,
   totalVotes,
-} from '../../../../src/simulator/quorum/votequorum.ts';
+} from '#simulator/quorum/votequorum.ts';
 import { type ClusterOptions, clusterConfig } from './cluster.ts';
 
 const ATB = { autoTieBreaker: true };

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { nextEvent, readCalendarEvent } from '../../../../src/simulator/replication/calendar.ts';
+import { nextEvent, readCalendarEvent } from '#simulator/replication/calendar.ts';
 
 /** Monday, 2 March 2026, 08:02:30. */
 const NOW = Date.UTC(2026, 2, 2, 8, 2, 30) / 1000;

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { ShellWorld } from '../../../../src/shell/types.ts';
-import type { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
-import { localJobs } from '../../../../src/simulator/replication/due.ts';
-import { runOf } from '../../../../src/simulator/replication/run-state.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
+import { localJobs } from '#simulator/replication/due.ts';
+import { runOf } from '#simulator/replication/run-state.ts';
 import { power, startPair, type, wait } from '../guests-on-zfs.ts';
 
 /** Creates a running VM on PMX1 with a replication job to PMX2. */

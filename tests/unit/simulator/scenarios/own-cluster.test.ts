@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { startSimulation } from '../../../../src/shell/simulation.ts';
-import { quorumView } from '../../../../src/simulator/quorum/views.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import { quorumView } from '#simulator/quorum/views.ts';
 import {
   type CustomCluster,
   canHaveCeph,
   customClusterName,
   parseCustomClusterName,
   topologiesOf,
-} from '../../../../src/simulator/scenarios/custom-cluster-name.ts';
+} from '#simulator/scenarios/custom-cluster-name.ts';
 
 const all = [1, 2, 3, 4, 5].flatMap((nodes) =>
   topologiesOf(nodes).flatMap((topology): CustomCluster[] => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { startSimulation } from '../../../../src/shell/simulation.ts';
-import { pveReleases } from '../../../../src/simulator/os/pve-releases.ts';
-import { RELEASES, splitRelease, withRelease } from '../../../../src/simulator/scenarios/releases.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import { pveReleases } from '#simulator/os/pve-releases.ts';
+import { RELEASES, splitRelease, withRelease } from '#simulator/scenarios/releases.ts';
 
 it('offers every simulated release, newest first', () => {
   const newestFirst = (one, other) => other.localeCompare(one, 'en', { numeric: true });

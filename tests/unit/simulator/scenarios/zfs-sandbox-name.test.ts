@@ -7,8 +7,8 @@ import {
   type ZfsSandbox,
   zfsSandboxLimits,
   zfsSandboxName,
-} from '../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
-import { OPENZFS_VERSIONS } from '../../../../src/simulator/zfs/features.ts';
+} from '#simulator/scenarios/zfs-sandbox-name.ts';
+import { OPENZFS_VERSIONS } from '#simulator/zfs/features.ts';
 
 const bytes = fc.oneof(
   fc.constantFrom(0, 4_000_787_030_016),

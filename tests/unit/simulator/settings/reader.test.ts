@@ -1,21 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { settingDeclarations } from '../../../../src/shell/programs/guest/settings.ts';
-import { setCommand } from '../../../../src/shell/programs/qm/set.ts';
-import { parseParameters } from '../../../../src/shell/pve-cli/parameters.ts';
-import { guestMemoryBytes } from '../../../../src/simulator/guests/config.ts';
-import { hasAgent, parseGuestConfigFile } from '../../../../src/simulator/guests/config-text.ts';
-import { parseDiskEntry } from '../../../../src/simulator/guests/disks.ts';
-import { startupOf } from '../../../../src/simulator/guests/startup.ts';
-import { parseDatacenterConfig } from '../../../../src/simulator/pmxcfs/datacenter.ts';
-import { readSections, sectionWarnings } from '../../../../src/simulator/pmxcfs/section-config.ts';
-import { valueError } from '../../../../src/simulator/settings/check.ts';
-import {
-  guestOption,
-  guestOptions,
-  optionProperties,
-} from '../../../../src/simulator/settings/guest-options.ts';
-import { TEXT } from '../../../../src/simulator/settings/schemas.ts';
-import { parseSize, splitList } from '../../../../src/simulator/settings/values.ts';
+import { settingDeclarations } from '#shell/programs/guest/settings.ts';
+import { setCommand } from '#shell/programs/qm/set.ts';
+import { parseParameters } from '#shell/pve-cli/parameters.ts';
+import { guestMemoryBytes } from '#simulator/guests/config.ts';
+import { hasAgent, parseGuestConfigFile } from '#simulator/guests/config-text.ts';
+import { parseDiskEntry } from '#simulator/guests/disks.ts';
+import { startupOf } from '#simulator/guests/startup.ts';
+import { parseDatacenterConfig } from '#simulator/pmxcfs/datacenter.ts';
+import { readSections, sectionWarnings } from '#simulator/pmxcfs/section-config.ts';
+import { valueError } from '#simulator/settings/check.ts';
+import { guestOption, guestOptions, optionProperties } from '#simulator/settings/guest-options.ts';
+import { TEXT } from '#simulator/settings/schemas.ts';
+import { parseSize, splitList } from '#simulator/settings/values.ts';
 
 const SPELLINGS = [
   ...'1 yes Yes YES on ON true True'.split(' ').map((word) => [word, '1'] as const),

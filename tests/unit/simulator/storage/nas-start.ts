@@ -1,5 +1,5 @@
-import type { Start } from '../../../../src/course/start/start.ts';
-import { LAB, labCluster, labNode } from '../../../../src/simulator/scenarios/lab-world.ts';
+import type { Start } from '#course/start/start.ts';
+import { LAB, labCluster, labNode } from '#simulator/scenarios/lab-world.ts';
 
 /** Three nodes, with an HA VM and an HA container on the storage `nas` of the server `filer`. */
 export const NAS_START: Start = {

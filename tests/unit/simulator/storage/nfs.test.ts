@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { answersOn } from '../../../../src/course/exercise/facts/cluster.ts';
-import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import { clusterView } from '../../../../src/widgets/workbench/picture/model/cluster.ts';
+import { answersOn } from '#course/exercise/facts/cluster.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { clusterView } from '#widgets/workbench/picture/model/cluster.ts';
 import { play } from '../../shell/damage/play.ts';
 import { NAS_START } from './nas-start.ts';
 

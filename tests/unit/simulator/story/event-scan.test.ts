@@ -1,9 +1,9 @@
 import { expect, it, vi } from 'vitest';
-import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
-import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import { typedLine } from '../../../../src/shell/typed-line.ts';
-import { operationsOf } from '../../../../src/simulator/story/operations.ts';
-import { stepsOf } from '../../../../src/simulator/story/steps.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { typedLine } from '#shell/typed-line.ts';
+import { operationsOf } from '#simulator/story/operations.ts';
+import { stepsOf } from '#simulator/story/steps.ts';
 
 it.each([
   ['steps', stepsOf],

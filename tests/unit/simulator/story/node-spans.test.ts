@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { nodeSpans } from '../../../../src/simulator/story/node-spans.ts';
+import { nodeSpans } from '#simulator/story/node-spans.ts';
 import { terminalOf } from '../../shell/programs/pvecm-terminal.ts';
 
 const states = (spans: ReturnType<typeof nodeSpans>) => spans.map(({ state }) => state);

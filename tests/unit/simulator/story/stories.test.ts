@@ -1,13 +1,13 @@
 /** Tests stories: the causal chains of steps, from a fault to its effects, that `explain` prints. */
 import { describe, expect, it } from 'vitest';
-import { startSimulation } from '../../../../src/shell/simulation.ts';
-import type { ShellWorld } from '../../../../src/shell/types.ts';
-import type { Fault } from '../../../../src/simulator/hardware/types.ts';
-import type { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
-import { type PresetName, presets } from '../../../../src/simulator/scenarios/presets.ts';
-import { outagesOf } from '../../../../src/simulator/story/outages.ts';
-import type { StepKind, StoryStep } from '../../../../src/simulator/story/step.ts';
-import { type Story, storiesOf, storyOfGuest } from '../../../../src/simulator/story/stories.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
+import { type PresetName, presets } from '#simulator/scenarios/presets.ts';
+import { outagesOf } from '#simulator/story/outages.ts';
+import type { StepKind, StoryStep } from '#simulator/story/step.ts';
+import { type Story, storiesOf, storyOfGuest } from '#simulator/story/stories.ts';
 
 /** A cluster with guest 100, an HA resource, running on `node`. */
 function cluster(preset: PresetName, node: string): Simulation<ShellWorld> {

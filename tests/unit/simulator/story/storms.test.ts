@@ -1,15 +1,10 @@
 /** The stories (causal explanations) of a storm, an hour of random faults, must be consistent. */
 import { describe, expect, it } from 'vitest';
-import {
-  obstacleText,
-  type StoryFormatOptions,
-  stepText,
-  waitText,
-} from '../../../../src/simulator/story/format.ts';
-import { guestLabel, outagesOf } from '../../../../src/simulator/story/outages.ts';
-import type { StoryStep } from '../../../../src/simulator/story/step.ts';
-import { storiesOf } from '../../../../src/simulator/story/stories.ts';
-import { makeStorm, playStorm } from '../../../../tools/storm/storm.ts';
+import { obstacleText, type StoryFormatOptions, stepText, waitText } from '#simulator/story/format.ts';
+import { guestLabel, outagesOf } from '#simulator/story/outages.ts';
+import type { StoryStep } from '#simulator/story/step.ts';
+import { storiesOf } from '#simulator/story/stories.ts';
+import { makeStorm, playStorm } from '#tools/storm/storm.ts';
 import { testSeed } from '../../../seed.ts';
 
 /** A sentence that starts with a letter or a path, ends with a full stop, and has no missing value. */

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { journalOf } from '../../../../src/simulator/journal.ts';
-import { endTask, logTask, startTask, tasksOf } from '../../../../src/simulator/tasks/tasks.ts';
-import { formatUpid, parseUpid, taskLogPath } from '../../../../src/simulator/tasks/upid.ts';
+import { journalOf } from '#simulator/journal.ts';
+import { endTask, logTask, startTask, tasksOf } from '#simulator/tasks/tasks.ts';
+import { formatUpid, parseUpid, taskLogPath } from '#simulator/tasks/upid.ts';
 import { createPmxcfsLab, type PmxcfsLab } from '../pmxcfs/lab.ts';
 
 const SPEC = { type: 'qmstart', id: '100' };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { datasetNameProblem, poolNameProblem } from '../../../../src/simulator/zfs/names.ts';
+import { datasetNameProblem, poolNameProblem } from '#simulator/zfs/names.ts';
 
 const LIVE = ['filesystem', 'volume'] as const;
 

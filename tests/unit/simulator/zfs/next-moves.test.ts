@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { type MoveKind, nextMoves, type VdevShape } from '../../../../src/simulator/zfs/next-moves.ts';
-import type { OpenZfsVersion } from '../../../../src/simulator/zfs/types.ts';
-import type { Layout } from '../../../../src/simulator/zfs/vdev/layout.ts';
+import { type MoveKind, nextMoves, type VdevShape } from '#simulator/zfs/next-moves.ts';
+import type { OpenZfsVersion } from '#simulator/zfs/types.ts';
+import type { Layout } from '#simulator/zfs/vdev/layout.ts';
 
 const vdev = (layout: Layout, disks: number, ashift = 12): VdevShape => ({ layout, disks, ashift });
 const mirror = vdev({ type: 'mirror' }, 2);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readSize } from '../../../../src/simulator/zfs/parse-size.ts';
+import { readSize } from '#simulator/zfs/parse-size.ts';
 
 test.each([
   ['10', 10n],

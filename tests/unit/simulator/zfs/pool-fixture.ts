@@ -1,16 +1,16 @@
 /** Test fixture: an in-memory pool on a bare host, for ZFS logic that needs neither a shell nor devices. */
-import type { Host } from '../../../../src/simulator/hardware/types.ts';
-import { createEngine, emptyKernelWorld } from '../../../../src/simulator/kernel/engine.ts';
-import { newSystemDisk } from '../../../../src/simulator/os/disks/system-disk.ts';
-import type { StoredObject } from '../../../../src/simulator/zfs/blocks/types.ts';
-import type { Dataset } from '../../../../src/simulator/zfs/dataset-types.ts';
-import { NO_ERRORS } from '../../../../src/simulator/zfs/error-log.ts';
-import type { ZfsContext } from '../../../../src/simulator/zfs/pool-state.ts';
-import { emptyZfsHost, zfsSubsystem } from '../../../../src/simulator/zfs/subsystem.ts';
-import { changeContent, changeContentNow, syncPool } from '../../../../src/simulator/zfs/txg.ts';
-import type { Pool, ZfsWorld } from '../../../../src/simulator/zfs/types.ts';
-import { changeLeaves } from '../../../../src/simulator/zfs/vdev/tree.ts';
-import type { GroupVdev, LeafVdev, TopLevel } from '../../../../src/simulator/zfs/vdev/types.ts';
+import type { Host } from '#simulator/hardware/types.ts';
+import { createEngine, emptyKernelWorld } from '#simulator/kernel/engine.ts';
+import { newSystemDisk } from '#simulator/os/disks/system-disk.ts';
+import type { StoredObject } from '#simulator/zfs/blocks/types.ts';
+import type { Dataset } from '#simulator/zfs/dataset-types.ts';
+import { NO_ERRORS } from '#simulator/zfs/error-log.ts';
+import type { ZfsContext } from '#simulator/zfs/pool-state.ts';
+import { emptyZfsHost, zfsSubsystem } from '#simulator/zfs/subsystem.ts';
+import { changeContent, changeContentNow, syncPool } from '#simulator/zfs/txg.ts';
+import type { Pool, ZfsWorld } from '#simulator/zfs/types.ts';
+import { changeLeaves } from '#simulator/zfs/vdev/tree.ts';
+import type { GroupVdev, LeafVdev, TopLevel } from '#simulator/zfs/vdev/types.ts';
 
 export const HOST = 'pve1';
 const MACHINE: Host = {

@@ -1,12 +1,12 @@
 /** Checks the invariants of a pool. Each check returns its violations as sentences. */
-import { allReachableRuns } from '../../../../src/simulator/zfs/blocks/owners.ts';
-import type { BlockRun, Dva } from '../../../../src/simulator/zfs/blocks/types.ts';
-import { datasetSpace } from '../../../../src/simulator/zfs/space/dataset-space.ts';
-import { livePoolSpace, poolRawSpace, topLevelSpace } from '../../../../src/simulator/zfs/space/space.ts';
-import { usedSpace } from '../../../../src/simulator/zfs/space/used-space.ts';
-import type { Pool } from '../../../../src/simulator/zfs/types.ts';
-import { placedVdevs } from '../../../../src/simulator/zfs/vdev/find.ts';
-import { isTopLevel, liveTopLevels, poolLeaves } from '../../../../src/simulator/zfs/vdev/tree.ts';
+import { allReachableRuns } from '#simulator/zfs/blocks/owners.ts';
+import type { BlockRun, Dva } from '#simulator/zfs/blocks/types.ts';
+import { datasetSpace } from '#simulator/zfs/space/dataset-space.ts';
+import { livePoolSpace, poolRawSpace, topLevelSpace } from '#simulator/zfs/space/space.ts';
+import { usedSpace } from '#simulator/zfs/space/used-space.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { placedVdevs } from '#simulator/zfs/vdev/find.ts';
+import { isTopLevel, liveTopLevels, poolLeaves } from '#simulator/zfs/vdev/tree.ts';
 
 function spaceViolations(pool: Pool): string[] {
   const violations: string[] = [];

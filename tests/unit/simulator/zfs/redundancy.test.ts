@@ -1,13 +1,13 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { damageLeaf } from '../../../../src/simulator/zfs/blocks/damage.ts';
-import { allReachableRuns } from '../../../../src/simulator/zfs/blocks/owners.ts';
-import { readRuns } from '../../../../src/simulator/zfs/blocks/read-blocks.ts';
-import { lostBlocks, stripeWidthOf } from '../../../../src/simulator/zfs/blocks/readable.ts';
-import { namesOfErrors } from '../../../../src/simulator/zfs/error-log.ts';
-import { beginScan, resilverIfNeeded, startScrub } from '../../../../src/simulator/zfs/scan.ts';
-import { lengthOf } from '../../../../src/simulator/zfs/space/ranges.ts';
-import { liveTopLevels, poolLeaves } from '../../../../src/simulator/zfs/vdev/tree.ts';
+import { damageLeaf } from '#simulator/zfs/blocks/damage.ts';
+import { allReachableRuns } from '#simulator/zfs/blocks/owners.ts';
+import { readRuns } from '#simulator/zfs/blocks/read-blocks.ts';
+import { lostBlocks, stripeWidthOf } from '#simulator/zfs/blocks/readable.ts';
+import { namesOfErrors } from '#simulator/zfs/error-log.ts';
+import { beginScan, resilverIfNeeded, startScrub } from '#simulator/zfs/scan.ts';
+import { lengthOf } from '#simulator/zfs/space/ranges.ts';
+import { liveTopLevels, poolLeaves } from '#simulator/zfs/vdev/tree.ts';
 import { HOST, PoolFixture, SHAPES, type VdevShapeName } from './pool-fixture.ts';
 
 const MIB = 1024 * 1024;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { changePass } from '../../../../src/simulator/zfs/pool/passes.ts';
-import { beginScan, pauseScrub } from '../../../../src/simulator/zfs/scan.ts';
-import { poolLeaves } from '../../../../src/simulator/zfs/vdev/tree.ts';
+import { changePass } from '#simulator/zfs/pool/passes.ts';
+import { beginScan, pauseScrub } from '#simulator/zfs/scan.ts';
+import { poolLeaves } from '#simulator/zfs/vdev/tree.ts';
 import { HOST, PoolFixture } from './pool-fixture.ts';
 
 const NOT_RUNNING = { ok: false, refusal: { rule: 'scrub.not-running' } };

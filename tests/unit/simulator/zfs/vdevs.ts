@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
-import { wholeDiskBytes } from '../../../../src/simulator/zfs/vdev/device.ts';
-import type { Layout, TopLevelVdev } from '../../../../src/simulator/zfs/vdev/layout.ts';
+import { wholeDiskBytes } from '#simulator/zfs/vdev/device.ts';
+import type { Layout, TopLevelVdev } from '#simulator/zfs/vdev/layout.ts';
 
 export const [KIB, MIB, GIB] = [2 ** 10, 2 ** 20, 2 ** 30];
 

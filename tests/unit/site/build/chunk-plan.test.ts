@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { planChunks } from '../../../../src/site/build/chunk-plan.ts';
-import { reachable } from '../../../../src/site/build/graph.ts';
+import { planChunks } from '#site/build/chunk-plan.ts';
+import { reachable } from '#site/build/graph.ts';
 
 /** Plans a graph in which each module that begins with a capital letter is an island and a download. */
 function plan(imports, sizes = {}, spare = 5000) {

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { inlineScriptHashes, policyFor, withPolicy } from '../../../../src/site/build/csp.ts';
+import { inlineScriptHashes, policyFor, withPolicy } from '#site/build/csp.ts';
 
 const sha = (text: string) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
 

@@ -3,12 +3,12 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { FAMILY_IDS, TOUR_FAMILIES } from '../../../../src/course/quiz/pictures/family.ts';
-import { readWidgets } from '../../../../src/site/build/declarations.ts';
-import { generatedModulesPlugin } from '../../../../src/site/build/generated-modules.ts';
-import { lessonImports } from '../../../../src/site/build/lesson-imports.ts';
-import { wrappers } from '../../../../src/site/build/wrappers.ts';
-import { islandProps } from '../../../../src/site/islands/island-props.ts';
+import { FAMILY_IDS, TOUR_FAMILIES } from '#course/quiz/pictures/family.ts';
+import { readWidgets } from '#site/build/declarations.ts';
+import { generatedModulesPlugin } from '#site/build/generated-modules.ts';
+import { lessonImports } from '#site/build/lesson-imports.ts';
+import { wrappers } from '#site/build/wrappers.ts';
+import { islandProps } from '#site/islands/island-props.ts';
 import { docExample } from '../../support/doc-examples.ts';
 
 const FOLDER = 'src/widgets/explorables/availability/redundancy';

@@ -4,8 +4,8 @@ import { Fragment, jsx, jsxs } from 'preact/jsx-runtime';
 import { render } from 'preact-render-to-string';
 import { evaluate, markdownToHtml } from 'satteri';
 import { describe, expect, it } from 'vitest';
-import { katexPlugin } from '../../../../src/site/build/katex.ts';
-import { tablePlugin } from '../../../../src/site/build/tables.ts';
+import { katexPlugin } from '#site/build/katex.ts';
+import { tablePlugin } from '#site/build/tables.ts';
 
 describe('formulas', () => {
   const html = async (text: string) => {

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { withImports } from '../../../../src/site/build/lesson-imports.ts';
+import { withImports } from '#site/build/lesson-imports.ts';
 
 const known = new Map([
   ['Hook', '/c/Hook.astro'],

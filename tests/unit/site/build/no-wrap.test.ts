@@ -1,6 +1,6 @@
 import { markdownToHtml } from 'satteri';
 import { describe, expect, it } from 'vitest';
-import { noWrapPlugin, withNoBreakSpaces } from '../../../../src/site/build/no-wrap.ts';
+import { noWrapPlugin, withNoBreakSpaces } from '#site/build/no-wrap.ts';
 
 const html = async (text: string) => (await markdownToHtml(text, { hastPlugins: [noWrapPlugin] })).html;
 

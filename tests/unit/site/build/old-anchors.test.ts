@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { mdxToJs } from 'satteri';
 import { describe, expect, it } from 'vitest';
-import { LANGUAGES, languageFolder } from '../../../../src/i18n/language.ts';
-import { withGuideParts } from '../../../../src/site/build/guide-source.ts';
-import { noWrapPlugin } from '../../../../src/site/build/no-wrap.ts';
-import { oldAnchorPlugins } from '../../../../src/site/build/old-anchors.ts';
-import { withoutSlides } from '../../../../src/site/build/strip-slides.ts';
+import { LANGUAGES, languageFolder } from '#i18n/language.ts';
+import { withGuideParts } from '#site/build/guide-source.ts';
+import { noWrapPlugin } from '#site/build/no-wrap.ts';
+import { oldAnchorPlugins } from '#site/build/old-anchors.ts';
+import { withoutSlides } from '#site/build/strip-slides.ts';
 import {
   anchorProblems,
   isOnOtherPage,
@@ -14,7 +14,7 @@ import {
   parseOldAnchors,
   readOldAnchors,
   targetOf,
-} from '../../../../src/site/course/old-anchors.ts';
+} from '#site/course/old-anchors.ts';
 
 async function compiled(file: string, source = readFileSync(file, 'utf8')) {
   const { code } = await mdxToJs(

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { placeholderOf, splitByLanguage, type TextFile } from '../../../../src/site/build/page-language.ts';
-import { filesOfLanguage, mapPages } from '../../../../src/site/build/site-files.ts';
+import { placeholderOf, splitByLanguage, type TextFile } from '#site/build/page-language.ts';
+import { filesOfLanguage, mapPages } from '#site/build/site-files.ts';
 
 const de: TextFile = { area: 'lab', lang: 'de', texts: { reset: 'Zurücksetzen' } };
 const en: TextFile = { area: 'lab', lang: 'en', texts: { reset: 'Reset', hint: 'Hint' } };

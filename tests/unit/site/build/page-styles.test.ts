@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { withNeededStyles } from '../../../../src/site/build/page-styles.ts';
-import { canApply, namesIn, parseRules } from '../../../../src/site/build/style-rules.ts';
+import { withNeededStyles } from '#site/build/page-styles.ts';
+import { canApply, namesIn, parseRules } from '#site/build/style-rules.ts';
 
 const DOCK = '/src/widgets/activities/transcript/mount.tsx';
 const SHEETS = {

@@ -1,11 +1,11 @@
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
-import { caseKey } from '../../../../src/course/quiz/pictures/entry.ts';
-import { inlineScript } from '../../../../src/site/build/bundle-script.ts';
-import { withEmbedMarks } from '../../../../src/site/build/embeds.ts';
-import { preloader } from '../../../../src/site/build/preload.ts';
-import { isOnFirstScreen } from '../../../../src/site/figures/live/player-props.ts';
-import { fragmentTo } from '../../../../src/widgets/ui/frame/fragment.ts';
+import { caseKey } from '#course/quiz/pictures/entry.ts';
+import { inlineScript } from '#site/build/bundle-script.ts';
+import { withEmbedMarks } from '#site/build/embeds.ts';
+import { preloader } from '#site/build/preload.ts';
+import { isOnFirstScreen } from '#site/figures/live/player-props.ts';
+import { fragmentTo } from '#widgets/ui/frame/fragment.ts';
 
 const script = (name) => `_astro/${name}.js`;
 const widget = (fields) => ({ preloads: [], lazy: {}, embed: false, ...fields });

@@ -1,7 +1,7 @@
 import { markdownToHtml } from 'satteri';
 import { expect, it } from 'vitest';
-import { baseLinksPlugin } from '../../../../src/site/build/base-links.ts';
-import { buildSettings, parseBase, parseLink, parseOrigin } from '../../../../src/site/build/settings.ts';
+import { baseLinksPlugin } from '#site/build/base-links.ts';
+import { buildSettings, parseBase, parseLink, parseOrigin } from '#site/build/settings.ts';
 
 it('normalises a sub-path', () => {
   for (const text of ['kurs', '/kurs', 'kurs/', ' /kurs/\r', '//kurs//'])

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { filesOfLanguage } from '../../../../src/site/build/site-files.ts';
+import { filesOfLanguage } from '#site/build/site-files.ts';
 
 it('omits the demo’s prepared steps, and their URL, from a copy of the course', () => {
   const folder = 'demo-steps/0123456789abcdef';

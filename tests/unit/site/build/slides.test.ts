@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { slidesIn } from '../../../../src/site/build/slides.ts';
-import { withoutSlides } from '../../../../src/site/build/strip-slides.ts';
+import { slidesIn } from '#site/build/slides.ts';
+import { withoutSlides } from '#site/build/strip-slides.ts';
 
 const lesson = `---
 title: Probe

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';
-import { readWidgets } from '../../../../src/site/build/declarations.ts';
-import { reachable } from '../../../../src/site/build/graph.ts';
+import { readWidgets } from '#site/build/declarations.ts';
+import { reachable } from '#site/build/graph.ts';
 
 /** A static import or re-export of one of the project's modules, unless it names only types. */
 const STATIC_IMPORT = /^(?:import|export)(?! type )(?:[^;'=]* from)? '([.#][^']+\.tsx?)';/gm;

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
-import { watchData } from '../../../../src/site/build/watch-data.ts';
+import { watchData } from '#site/build/watch-data.ts';
 
 const BANK = 'src/site/quizzes/bank.ts';
 const LESSON = 'content/docs/en/clustering/quorum.mdx';

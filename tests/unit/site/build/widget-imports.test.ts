@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { rolldown } from 'rolldown';
 import { expect, it } from 'vitest';
-import { widgetImports, withDirectImports } from '../../../../src/site/build/widget-imports.ts';
+import { widgetImports, withDirectImports } from '#site/build/widget-imports.ts';
 
 const FILE = resolve('src/widgets/explorables/Sample.ts');
 

@@ -1,12 +1,12 @@
 /** The learner's progress on the path, on the map and in the header, on markup as the components give it. */
 import { expect, it } from 'vitest';
-import { initGrowingCluster } from '../../../../src/site/client/growing-cluster.ts';
-import { initNextStepLinks } from '../../../../src/site/client/next-step.ts';
-import { initPaths } from '../../../../src/site/client/path.ts';
-import { initCompletionDisplay } from '../../../../src/site/client/progress-map.ts';
-import { LESSONS, SHORT_COURSE_LESSONS } from '../../../../src/site/course/course-map.ts';
-import { coursePath } from '../../../../src/site/course/course-path.ts';
-import { progressStore } from '../../../../src/widgets/ui/progress/store.ts';
+import { initGrowingCluster } from '#site/client/growing-cluster.ts';
+import { initNextStepLinks } from '#site/client/next-step.ts';
+import { initPaths } from '#site/client/path.ts';
+import { initCompletionDisplay } from '#site/client/progress-map.ts';
+import { LESSONS, SHORT_COURSE_LESSONS } from '#site/course/course-map.ts';
+import { coursePath } from '#site/course/course-path.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 import { setInView } from '../../support/dom.ts';
 import { asAttribute, find, openPage, storeRecord } from './progress-page.ts';
 

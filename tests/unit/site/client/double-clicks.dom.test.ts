@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
-import { ignoreDoubleClicks } from '../../../../src/site/client/double-clicks.ts';
+import { ignoreDoubleClicks } from '#site/client/double-clicks.ts';
 
 let clicked: string[];
 let nowMs = 0;

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, vi } from 'vitest';
-import { bufferEarlyInput } from '../../../../src/site/client/early-input.ts';
+import { bufferEarlyInput } from '#site/client/early-input.ts';
 
 beforeEach(bufferEarlyInput);
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { initGlossaryTooltips } from '../../../../src/site/client/glossary-terms.ts';
+import { initGlossaryTooltips } from '#site/client/glossary-terms.ts';
 
 it.each([
   ['touch', [false, true]],

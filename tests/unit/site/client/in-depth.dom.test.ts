@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { followInDepthLinks } from '../../../../src/site/client/in-depth.ts';
+import { followInDepthLinks } from '#site/client/in-depth.ts';
 
 it.each([
   ['', [false, false]],

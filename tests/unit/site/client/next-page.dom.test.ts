@@ -34,7 +34,7 @@ beforeEach(async () => {
   stubProperty(HTMLScriptElement, 'supports', (type) => type === 'speculationrules');
   vi.stubGlobal('fetch', vi.fn().mockResolvedValue({ text: async () => FETCHED_PAGE }));
   vi.resetModules();
-  (await import('../../../../src/site/client/next-page/prepare.ts')).prepareNextPages();
+  (await import('#site/client/next-page/prepare.ts')).prepareNextPages();
   send(window, 'load');
 });
 

@@ -1,9 +1,9 @@
 /** Runs page scripts on a stored learner record. They subscribe to it for as long as their page is open. */
 import { onTestFinished, vi } from 'vitest';
-import { formatProgress } from '../../../../src/course/progress/format.ts';
-import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
-import { localBackend } from '../../../../src/widgets/ui/progress/backend.ts';
-import { progressStore } from '../../../../src/widgets/ui/progress/store.ts';
+import { formatProgress } from '#course/progress/format.ts';
+import { EMPTY_PROGRESS, withEntry } from '#course/progress/saved-progress.ts';
+import { localBackend } from '#widgets/ui/progress/backend.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 
 export const PROGRESS_KEY = 'quorate.record /';
 

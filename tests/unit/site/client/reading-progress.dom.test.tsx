@@ -2,15 +2,15 @@
 
 import { fireEvent, getByText } from '@testing-library/preact/pure';
 import { describe, expect, it, vi } from 'vitest';
-import { readSection } from '../../../../src/course/progress/saved-progress.ts';
-import { idOfKey } from '../../../../src/course/quiz/key.ts';
+import { readSection } from '#course/progress/saved-progress.ts';
+import { idOfKey } from '#course/quiz/key.ts';
 import { htmlIn } from '../../support/language.ts';
-import '../../../../src/site/client/lesson-question.ts';
-import { trackReadingProgress } from '../../../../src/site/client/reading-progress.ts';
-import { localBank } from '../../../../src/site/quizzes/bank.ts';
-import { LessonAnswerCards } from '../../../../src/site/quizzes/LessonAnswerCards.tsx';
-import { ungradableAnswerMessages } from '../../../../src/widgets/study/quiz/model.ts';
-import { progressStore } from '../../../../src/widgets/ui/progress/store.ts';
+import '#site/client/lesson-question.ts';
+import { trackReadingProgress } from '#site/client/reading-progress.ts';
+import { localBank } from '#site/quizzes/bank.ts';
+import { LessonAnswerCards } from '#site/quizzes/LessonAnswerCards.tsx';
+import { ungradableAnswerMessages } from '#widgets/study/quiz/model.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 import { setInView } from '../../support/dom.ts';
 import { asAttribute, find, openPage, PROGRESS_KEY } from './progress-page.ts';
 

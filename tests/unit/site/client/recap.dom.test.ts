@@ -1,7 +1,7 @@
 /** The landing page's practice button, on markup as `WaysIn.astro` gives it. */
 import { expect, it, vi } from 'vitest';
-import { drawRecap } from '../../../../src/site/client/recap.ts';
-import { progressStore } from '../../../../src/widgets/ui/progress/store.ts';
+import { drawRecap } from '#site/client/recap.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 import { asAttribute, find, openPage } from './progress-page.ts';
 
 const DAY_MS = 86_400_000;

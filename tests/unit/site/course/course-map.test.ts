@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { COURSE, findLesson, lessonSlug } from '../../../../src/site/course/course-map.ts';
+import { COURSE, findLesson, lessonSlug } from '#site/course/course-map.ts';
 
 describe('the course map', () => {
   it('numbers modules in order', () => {

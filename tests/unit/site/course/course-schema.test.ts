@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseCourse, parsePlacement } from '../../../../src/site/course/course-schema.ts';
+import { parseCourse, parsePlacement } from '#site/course/course-schema.ts';
 
 const COURSE = `modules:
   - id: M0

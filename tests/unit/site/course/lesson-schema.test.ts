@@ -1,6 +1,6 @@
 import { z } from 'astro/zod';
 import { describe, expect, it } from 'vitest';
-import { lessonFields, lessonOf, requireWholeLesson } from '../../../../src/site/course/lesson-schema.ts';
+import { lessonFields, lessonOf, requireWholeLesson } from '#site/course/lesson-schema.ts';
 
 const complete = {
   id: 'L2.1',

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import type { Assignment } from '../../../../src/course/assignment/assignment.ts';
-import { collectHandIn } from '../../../../src/course/assignment/collect.ts';
-import { runAsync } from '../../../../src/course/base/task.ts';
-import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
-import { deckWithSlide } from '../../../../src/presenter/slides.ts';
-import { BASE_PLACEHOLDER } from '../../../../src/site/build/placeholder.ts';
-import { filesOfLanguage } from '../../../../src/site/build/site-files.ts';
-import { slideSources } from '../../../../src/site/build/slides.ts';
-import { currentLessonId, currentLessonPage } from '../../../../src/site/course/merged-lessons.ts';
-import { loadExercise } from '../../../../src/site/exercises/index.ts';
-import { forwardingPages } from '../../../../src/site/forwarding/pages.ts';
-import { moveTabWork } from '../../../../src/site/forwarding/tab-work.ts';
-import { LESSON_LABS, stepLessons } from '../../../../src/site/labs/catalog.ts';
-import { plannedSlide } from '../../../../src/site/presenter/planned-slide.ts';
-import { taskRows } from '../../../../src/widgets/activities/assignment/learner/task-rows.ts';
-import { withRelativeLinks } from '../../../../tools/package/relative-links.ts';
+import type { Assignment } from '#course/assignment/assignment.ts';
+import { collectHandIn } from '#course/assignment/collect.ts';
+import { runAsync } from '#course/base/task.ts';
+import { EMPTY_PROGRESS, withEntry } from '#course/progress/saved-progress.ts';
+import { deckWithSlide } from '#presenter/slides.ts';
+import { BASE_PLACEHOLDER } from '#site/build/placeholder.ts';
+import { filesOfLanguage } from '#site/build/site-files.ts';
+import { slideSources } from '#site/build/slides.ts';
+import { currentLessonId, currentLessonPage } from '#site/course/merged-lessons.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { forwardingPages } from '#site/forwarding/pages.ts';
+import { moveTabWork } from '#site/forwarding/tab-work.ts';
+import { LESSON_LABS, stepLessons } from '#site/labs/catalog.ts';
+import { plannedSlide } from '#site/presenter/planned-slide.ts';
+import { withRelativeLinks } from '#tools/package/relative-links.ts';
+import { taskRows } from '#widgets/activities/assignment/learner/task-rows.ts';
 
 it.each([
   ['L0.2', 'getting-started/route-map', 'L0.1', 'getting-started/arriving'],

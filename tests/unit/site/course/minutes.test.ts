@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { labMinutes } from '../../../../src/course/exercise/minutes.ts';
-import { readingMinutes } from '../../../../src/site/course/reading-minutes.ts';
-import { loadExercise } from '../../../../src/site/exercises/index.ts';
+import { labMinutes } from '#course/exercise/minutes.ts';
+import { readingMinutes } from '#site/course/reading-minutes.ts';
+import { loadExercise } from '#site/exercises/index.ts';
 
 const words = (count) => `${'word '.repeat(count)}\n\n`;
 

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { followMovedSections } from '../../../../src/site/forwarding/moved-sections.ts';
+import { followMovedSections } from '#site/forwarding/moved-sections.ts';
 
 const PAGE = 'https://example.org/course/dual-node/architecture/';
 const NEXT = 'https://example.org/course/dual-node/networks/';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { COURSE, PARTS } from '../../../../src/site/course/course-map.ts';
-import { COURSE_FILE, parseParts } from '../../../../src/site/course/course-schema.ts';
-import { groupParts } from '../../../../src/site/course/parts.ts';
+import { COURSE, PARTS } from '#site/course/course-map.ts';
+import { COURSE_FILE, parseParts } from '#site/course/course-schema.ts';
+import { groupParts } from '#site/course/parts.ts';
 
 const idsIn = (parts) => parts.map(({ number, modules }) => `${number}: ${modules.map(({ id }) => id)}`);
 

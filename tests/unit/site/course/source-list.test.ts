@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { LESSONS } from '../../../../src/site/course/course-map.ts';
-import { type LessonSources, sourceList } from '../../../../src/site/course/source-list.ts';
+import { LESSONS } from '#site/course/course-map.ts';
+import { type LessonSources, sourceList } from '#site/course/source-list.ts';
 
 const [first, second] = LESSONS;
 if (!first || !second) throw new Error('The course map is empty.');

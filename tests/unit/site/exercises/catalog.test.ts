@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { readCatalog } from '../../../../src/site/exercises/catalog.ts';
+import { readCatalog } from '#site/exercises/catalog.ts';
 
 it.each(['labs/own/lab.ts', 'labs/drills/own.ts'])('refuses %s instead of leaving it out', (file) => {
   const [project, folder] = [process.cwd(), mkdtempSync(join(tmpdir(), 'quorate-catalog-'))];

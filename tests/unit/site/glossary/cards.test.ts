@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { COURSE } from '../../../../src/site/course/course-map.ts';
-import { glossaryCards } from '../../../../src/site/glossary/cards.ts';
-import { parseGlossary } from '../../../../src/site/glossary/entry.ts';
-import { factCards } from '../../../../src/site/quizzes/fact-cards.ts';
+import { COURSE } from '#site/course/course-map.ts';
+import { glossaryCards } from '#site/glossary/cards.ts';
+import { parseGlossary } from '#site/glossary/entry.ts';
+import { factCards } from '#site/quizzes/fact-cards.ts';
 
 const GLOSSARY = parseGlossary(
   readFileSync(new URL('../../../../content/glossary.yaml', import.meta.url), 'utf8'),

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { mdxToJs } from 'satteri';
 import { describe, expect, it } from 'vitest';
-import { glossaryPlugin, lessonAt } from '../../../../src/site/build/glossary.ts';
-import { parseGlossary } from '../../../../src/site/glossary/entry.ts';
-import { createFirstUseTracker } from '../../../../src/site/glossary/first-uses.ts';
+import { glossaryPlugin, lessonAt } from '#site/build/glossary.ts';
+import { parseGlossary } from '#site/glossary/entry.ts';
+import { createFirstUseTracker } from '#site/glossary/first-uses.ts';
 
 const YAML = readFileSync(new URL('../../../../content/glossary.yaml', import.meta.url), 'utf8');
 const entries = parseGlossary(YAML);

@@ -2,11 +2,11 @@
 import { globSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { fillCommand } from '../../../../src/course/how-to/fill-command.ts';
-import type { FormSetup } from '../../../../src/site/how-to/entries/fields.ts';
-import { NameForm } from '../../../../src/site/how-to/entries/form.ts';
-import { GUIDES_FOLDER, loadGuide } from '../../../../src/site/how-to/files.ts';
-import { setupOfGuide } from '../../../../src/site/how-to/setup.ts';
+import { fillCommand } from '#course/how-to/fill-command.ts';
+import type { FormSetup } from '#site/how-to/entries/fields.ts';
+import { NameForm } from '#site/how-to/entries/form.ts';
+import { GUIDES_FOLDER, loadGuide } from '#site/how-to/files.ts';
+import { setupOfGuide } from '#site/how-to/setup.ts';
 
 const setups = new Map<string, FormSetup>();
 

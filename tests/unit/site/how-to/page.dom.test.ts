@@ -1,13 +1,13 @@
 /** The drawing of a guide, on markup with the classes that the components give. */
 import { beforeEach, expect, it, vi } from 'vitest';
-import { withVerify } from '../../../../src/course/how-to/outline.ts';
-import { guideState } from '../../../../src/course/how-to/state.ts';
-import { drawNames } from '../../../../src/site/how-to/entries/draw.ts';
-import { NameForm } from '../../../../src/site/how-to/entries/form.ts';
-import { guideDrawer, partAt } from '../../../../src/site/how-to/page/draw.ts';
-import { goToField } from '../../../../src/site/how-to/page/go-to-field.ts';
-import { drawEarlier, watchStorage } from '../../../../src/site/how-to/page/notices.ts';
-import { showNext } from '../../../../src/site/how-to/page/show-next.ts';
+import { withVerify } from '#course/how-to/outline.ts';
+import { guideState } from '#course/how-to/state.ts';
+import { drawNames } from '#site/how-to/entries/draw.ts';
+import { NameForm } from '#site/how-to/entries/form.ts';
+import { guideDrawer, partAt } from '#site/how-to/page/draw.ts';
+import { goToField } from '#site/how-to/page/go-to-field.ts';
+import { drawEarlier, watchStorage } from '#site/how-to/page/notices.ts';
+import { showNext } from '#site/how-to/page/show-next.ts';
 import { ALL_ANSWERS, setupOf } from '../../course/how-to/sample-page.ts';
 
 vi.hoisted(() => {

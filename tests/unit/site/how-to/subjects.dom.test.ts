@@ -1,11 +1,11 @@
 /** In the real guides, no safeguard or tick counts for another guest, node, pool or disk than it was given for. */
 import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { passingAnswers, probesOf } from '../../../../src/course/how-to/outline.ts';
-import { guideState } from '../../../../src/course/how-to/state.ts';
-import { NameForm } from '../../../../src/site/how-to/entries/form.ts';
-import { loadGuide } from '../../../../src/site/how-to/files.ts';
-import { setupOfGuide } from '../../../../src/site/how-to/setup.ts';
+import { passingAnswers, probesOf } from '#course/how-to/outline.ts';
+import { guideState } from '#course/how-to/state.ts';
+import { NameForm } from '#site/how-to/entries/form.ts';
+import { loadGuide } from '#site/how-to/files.ts';
+import { setupOfGuide } from '#site/how-to/setup.ts';
 import { TEST_SEED } from '../../../seed.ts';
 import { HARMFUL_STEPS } from './harmful-steps.ts';
 

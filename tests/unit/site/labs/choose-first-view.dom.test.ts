@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import chooseFirstView from '../../../../src/site/labs/choose-first-view.ts';
+import chooseFirstView from '#site/labs/choose-first-view.ts';
 
 afterEach(() => {
   localStorage.clear();

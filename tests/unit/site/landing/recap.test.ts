@@ -1,11 +1,6 @@
 import { expect, it } from 'vitest';
-import {
-  EMPTY_PROGRESS,
-  recordOf,
-  type SavedProgress,
-  withEntry,
-} from '../../../../src/course/progress/saved-progress.ts';
-import { recapText } from '../../../../src/site/landing/recap.ts';
+import { EMPTY_PROGRESS, recordOf, type SavedProgress, withEntry } from '#course/progress/saved-progress.ts';
+import { recapText } from '#site/landing/recap.ts';
 
 const LESSONS = [
   { id: 'L1.1', title: 'Clusters', summary: 'Nodes share one configuration.' },

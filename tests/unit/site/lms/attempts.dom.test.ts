@@ -1,10 +1,10 @@
 /** Resets and new attempts, over several launches. After either, the LMS is empty. */
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { formatProgress } from '../../../../src/course/progress/format.ts';
-import { clearProgress, EMPTY_PROGRESS } from '../../../../src/course/progress/saved-progress.ts';
-import { summarize } from '../../../../src/course/progress/summary.ts';
-import { COURSE, SHORT_COURSE_LESSONS } from '../../../../src/site/course/course-map.ts';
-import { RESEND_LIMIT_MS } from '../../../../src/site/lms/attempts.ts';
+import { formatProgress } from '#course/progress/format.ts';
+import { clearProgress, EMPTY_PROGRESS } from '#course/progress/saved-progress.ts';
+import { summarize } from '#course/progress/summary.ts';
+import { COURSE, SHORT_COURSE_LESSONS } from '#site/course/course-map.ts';
+import { RESEND_LIMIT_MS } from '#site/lms/attempts.ts';
 import { stubProperty } from '../../support/dom.ts';
 import { exported, notices, prepareWindow, save, wait } from './launch-page.ts';
 import {

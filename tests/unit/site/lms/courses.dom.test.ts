@@ -1,7 +1,7 @@
 /** One learner in two courses whose packages have the same id. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { formatProgress } from '../../../../src/course/progress/format.ts';
-import { clearProgress, EMPTY_PROGRESS } from '../../../../src/course/progress/saved-progress.ts';
+import { formatProgress } from '#course/progress/format.ts';
+import { clearProgress, EMPTY_PROGRESS } from '#course/progress/saved-progress.ts';
 import { prepareWindow, save } from './launch-page.ts';
 import {
   AFRESH,

@@ -21,7 +21,7 @@ async function openPage(path, tab?: Storage) {
   vi.stubGlobal('sessionStorage', tab ?? browser.sessionStorage);
   vi.stubGlobal('open', vi.fn());
   vi.resetModules();
-  await import('../../../../src/site/lms/page.ts');
+  await import('#site/lms/page.ts');
   return localStorage.getItem(NAME);
 }
 

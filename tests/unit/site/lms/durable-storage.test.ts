@@ -1,15 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { formatProgress, parseProgress } from '../../../../src/course/progress/format.ts';
-import {
-  clearProgress,
-  readEntry,
-  readSection,
-  withEntry,
-} from '../../../../src/course/progress/saved-progress.ts';
-import type { Items } from '../../../../src/site/lms/database.ts';
-import { DurableStorage } from '../../../../src/site/lms/durable-storage.ts';
-import { learnerScope, scopedStorage } from '../../../../src/site/lms/learner-storage.ts';
-import { migrateOldKeys } from '../../../../src/site/lms/old-keys.ts';
+import { formatProgress, parseProgress } from '#course/progress/format.ts';
+import { clearProgress, readEntry, readSection, withEntry } from '#course/progress/saved-progress.ts';
+import type { Items } from '#site/lms/database.ts';
+import { DurableStorage } from '#site/lms/durable-storage.ts';
+import { learnerScope, scopedStorage } from '#site/lms/learner-storage.ts';
+import { migrateOldKeys } from '#site/lms/old-keys.ts';
 import { fakeStorage } from './fake-storage.ts';
 import { read } from './test-lms.ts';
 

@@ -2,8 +2,8 @@
 import { setImmediate as nextTask } from 'node:timers/promises';
 import { IDBFactory } from 'fake-indexeddb';
 import { vi } from 'vitest';
-import { formatProgress } from '../../../../src/course/progress/format.ts';
-import { namedModules, scormOptions, scormPackage } from '../../../../tools/package/scorm.ts';
+import { formatProgress } from '#course/progress/format.ts';
+import { namedModules, scormOptions, scormPackage } from '#tools/package/scorm.ts';
 import { lms } from './test-lms.ts';
 
 export const LESSON = 'en/zfs/pools/index.html';
@@ -52,7 +52,7 @@ export async function launch(
   if (course) document.body.className = `format-topics path-mod-scorm course-${course} context-9`;
   vi.stubEnv('BASE_URL', root);
   vi.resetModules();
-  await import('../../../../src/site/lms/launch.ts');
+  await import('#site/lms/launch.ts');
   await wait(10_000);
   return server;
 }

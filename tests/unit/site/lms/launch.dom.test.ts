@@ -1,9 +1,9 @@
 /** The launch page of a package, with a run-time that saves as Moodle's does. The course's frame stays empty. */
 import { IDBObjectStore } from 'fake-indexeddb';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { withEntry } from '../../../../src/course/progress/saved-progress.ts';
-import { summarize } from '../../../../src/course/progress/summary.ts';
-import { SHORT_COURSE_LESSONS } from '../../../../src/site/course/course-map.ts';
+import { withEntry } from '#course/progress/saved-progress.ts';
+import { summarize } from '#course/progress/summary.ts';
+import { SHORT_COURSE_LESSONS } from '#site/course/course-map.ts';
 import { stubProperty } from '../../support/dom.ts';
 import {
   exported,

@@ -1,11 +1,11 @@
 /** Launches packages one after another in the same browser, and does a learner's work in them. */
 import { IDBFactory } from 'fake-indexeddb';
 import { vi } from 'vitest';
-import { parseProgress } from '../../../../src/course/progress/format.ts';
-import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
-import { COURSE } from '../../../../src/site/course/course-map.ts';
-import { moduleOutline } from '../../../../src/site/course/progress-outline.ts';
-import { openDatabase } from '../../../../src/site/lms/database.ts';
+import { parseProgress } from '#course/progress/format.ts';
+import { EMPTY_PROGRESS, withEntry } from '#course/progress/saved-progress.ts';
+import { COURSE } from '#site/course/course-map.ts';
+import { moduleOutline } from '#site/course/progress-outline.ts';
+import { openDatabase } from '#site/lms/database.ts';
 import { launch, notices, progressKey, save, wait } from './launch-page.ts';
 import { SCORE, STATUS } from './test-lms.ts';
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
-import { summarize, withSummary } from '../../../../src/course/progress/summary.ts';
-import { COURSE } from '../../../../src/site/course/course-map.ts';
-import { moduleOutline } from '../../../../src/site/course/progress-outline.ts';
-import { improvedResultValues } from '../../../../src/site/lms/result.ts';
-import { namedModules, scormPackage } from '../../../../tools/package/scorm.ts';
+import { EMPTY_PROGRESS, withEntry } from '#course/progress/saved-progress.ts';
+import { summarize, withSummary } from '#course/progress/summary.ts';
+import { COURSE } from '#site/course/course-map.ts';
+import { moduleOutline } from '#site/course/progress-outline.ts';
+import { improvedResultValues } from '#site/lms/result.ts';
+import { namedModules, scormPackage } from '#tools/package/scorm.ts';
 
 const STATUS = 'cmi.core.lesson_status';
 const SCORE = 'cmi.core.score.raw';

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { EMPTY_PROGRESS, mergeProgress } from '../../../../src/course/progress/saved-progress.ts';
-import { bestExam } from '../../../../src/course/progress/standing.ts';
-import { summarize, withSummary } from '../../../../src/course/progress/summary.ts';
+import { EMPTY_PROGRESS, mergeProgress } from '#course/progress/saved-progress.ts';
+import { bestExam } from '#course/progress/standing.ts';
+import { summarize, withSummary } from '#course/progress/summary.ts';
 import { graded, LESSONS, lms, read, SCORE, STATUS } from './test-lms.ts';
 
 const passed = graded(87.5, true);

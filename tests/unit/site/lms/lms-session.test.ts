@@ -1,8 +1,8 @@
 import { Scorm12API } from 'scorm-again/scorm12';
 import { describe, expect, it } from 'vitest';
-import { EMPTY_PROGRESS } from '../../../../src/course/progress/saved-progress.ts';
-import { withSummary } from '../../../../src/course/progress/summary.ts';
-import { ScormSession } from '../../../../src/site/lms/scorm.ts';
+import { EMPTY_PROGRESS } from '#course/progress/saved-progress.ts';
+import { withSummary } from '#course/progress/summary.ts';
+import { ScormSession } from '#site/lms/scorm.ts';
 import { SECOND_RELEASE } from '../../../released/samples.ts';
 import { graded, LESSONS, lms, read, SCORE, STATUS } from './test-lms.ts';
 

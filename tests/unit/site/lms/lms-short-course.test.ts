@@ -1,14 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
-import { SHORT_COURSE_QUIZ } from '../../../../src/course/progress/short-course.ts';
-import { summarize, withSummary } from '../../../../src/course/progress/summary.ts';
-import {
-  LESSONS as ALL_LESSONS,
-  COURSE,
-  SHORT_COURSE_LESSONS,
-} from '../../../../src/site/course/course-map.ts';
-import { moduleOutline } from '../../../../src/site/course/progress-outline.ts';
-import { improvedResultValues } from '../../../../src/site/lms/result.ts';
+import { EMPTY_PROGRESS, withEntry } from '#course/progress/saved-progress.ts';
+import { SHORT_COURSE_QUIZ } from '#course/progress/short-course.ts';
+import { summarize, withSummary } from '#course/progress/summary.ts';
+import { LESSONS as ALL_LESSONS, COURSE, SHORT_COURSE_LESSONS } from '#site/course/course-map.ts';
+import { moduleOutline } from '#site/course/progress-outline.ts';
+import { improvedResultValues } from '#site/lms/result.ts';
 import { graded, LESSONS, lms, read, SCORE, STATUS } from './test-lms.ts';
 
 const withQuiz = (record, right, quiz = SHORT_COURSE_QUIZ) =>

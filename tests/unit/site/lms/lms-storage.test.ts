@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { formatProgress, parseProgress } from '../../../../src/course/progress/format.ts';
-import { EMPTY_PROGRESS, readSection, withEntry } from '../../../../src/course/progress/saved-progress.ts';
-import { summarize } from '../../../../src/course/progress/summary.ts';
-import { learnerScope, scopedStorage } from '../../../../src/site/lms/learner-storage.ts';
-import { migrateOldKeys } from '../../../../src/site/lms/old-keys.ts';
-import { PROBE_KEY } from '../../../../src/widgets/ui/progress/storage-space.ts';
+import { formatProgress, parseProgress } from '#course/progress/format.ts';
+import { EMPTY_PROGRESS, readSection, withEntry } from '#course/progress/saved-progress.ts';
+import { summarize } from '#course/progress/summary.ts';
+import { learnerScope, scopedStorage } from '#site/lms/learner-storage.ts';
+import { migrateOldKeys } from '#site/lms/old-keys.ts';
+import { PROBE_KEY } from '#widgets/ui/progress/storage-space.ts';
 import { fakeStorage } from './fake-storage.ts';
 
 const moodle = (activity, upload) => `/pluginfile.php/${activity}/mod_scorm/content/${upload}/`;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { findApiWindow } from '../../../../src/site/lms/scorm.ts';
-import { withRelativeLinks } from '../../../../tools/package/relative-links.ts';
-import { scormOptions } from '../../../../tools/package/scorm.ts';
+import { findApiWindow } from '#site/lms/scorm.ts';
+import { withRelativeLinks } from '#tools/package/relative-links.ts';
+import { scormOptions } from '#tools/package/scorm.ts';
 
 it('finds the API above the opener, past a window of another origin', () => {
   const top = { API: {} };

@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { createServerProbe } from '../../../../src/site/lms/server-probe.ts';
-import { scormPackage } from '../../../../tools/package/scorm.ts';
+import { createServerProbe } from '#site/lms/server-probe.ts';
+import { scormPackage } from '#tools/package/scorm.ts';
 
 const ADDRESS = 'http://localhost/content/1/launch.html';
 const files = scormPackage(new Map(), { id: 'quorate', completion: 'exam', lang: 'en' });

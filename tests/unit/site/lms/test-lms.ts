@@ -1,7 +1,7 @@
 /** A Moodle server behind a connection that can fail, and learner records to report to it. */
-import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
-import { ScormSession } from '../../../../src/site/lms/scorm.ts';
-import type { ServerState } from '../../../../src/site/lms/server-probe.ts';
+import { EMPTY_PROGRESS, withEntry } from '#course/progress/saved-progress.ts';
+import { ScormSession } from '#site/lms/scorm.ts';
+import type { ServerState } from '#site/lms/server-probe.ts';
 import { moodleRuntime } from './moodle-runtime.ts';
 
 export const STATUS = 'cmi.core.lesson_status';

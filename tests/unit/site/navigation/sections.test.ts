@@ -1,10 +1,10 @@
 import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { LANGUAGES, languageFolder } from '../../../../src/i18n/language.ts';
-import { coursePath } from '../../../../src/site/course/course-path.ts';
-import { FOOTER_PAGES, SECTIONS, sectionOf, slugOf } from '../../../../src/site/navigation/sections.ts';
-import { navigationTexts } from '../../../../src/site/navigation/texts.ts';
+import { LANGUAGES, languageFolder } from '#i18n/language.ts';
+import { coursePath } from '#site/course/course-path.ts';
+import { FOOTER_PAGES, SECTIONS, sectionOf, slugOf } from '#site/navigation/sections.ts';
+import { navigationTexts } from '#site/navigation/texts.ts';
 
 it('puts every page except the landing page into a section', () => {
   const slugs = readdirSync('content/docs', { recursive: true, encoding: 'utf8' })

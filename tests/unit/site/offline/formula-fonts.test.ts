@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import katex from 'katex';
 import { expect, it } from 'vitest';
-import { withoutUnusedFonts } from '../../../../src/site/offline/formula-fonts.ts';
+import { withoutUnusedFonts } from '#site/offline/formula-fonts.ts';
 
 const fonts = readdirSync('node_modules/katex/dist/fonts').filter((name) => name.endsWith('.woff2'));
 

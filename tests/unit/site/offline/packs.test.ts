@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { offlinePacks } from '../../../../src/site/offline/write-packs.ts';
-import { CATALOG_PATH, unpack } from '../../../../src/widgets/study/offline/pack.ts';
+import { offlinePacks } from '#site/offline/write-packs.ts';
+import { CATALOG_PATH, unpack } from '#widgets/study/offline/pack.ts';
 
 const SHARED = ['_astro/a.js', '_astro/font.woff2', 'favicon.svg'];
 const GERMAN = ['index.html', 'engine/index.html', 'questions/M1.json', 'search.json'];

@@ -28,7 +28,7 @@ async function startWorker() {
     addEventListener: (type, listener) => Object.assign(listeners, { [type]: listener }),
   });
   vi.resetModules();
-  await import('../../../../src/site/offline/service-worker.ts');
+  await import('#site/offline/service-worker.ts');
 }
 
 /** Opens a page, or loads a file for the page `from`. */

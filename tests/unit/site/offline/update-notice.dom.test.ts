@@ -1,6 +1,6 @@
 import { beforeEach, expect, it, vi } from 'vitest';
-import { watchForUpdate } from '../../../../src/site/offline/update-notice.ts';
-import { siteCopies } from '../../../../src/widgets/study/offline/manage.ts';
+import { watchForUpdate } from '#site/offline/update-notice.ts';
+import { siteCopies } from '#widgets/study/offline/manage.ts';
 import { fakeCaches } from './fake-caches.ts';
 
 /** The server's release, or undefined while it cannot be reached. */

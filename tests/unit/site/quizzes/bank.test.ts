@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { COURSE, LESSONS } from '../../../../src/site/course/course-map.ts';
-import { BANK, questionOf } from '../../../../src/site/quizzes/bank.ts';
+import { COURSE, LESSONS } from '#site/course/course-map.ts';
+import { BANK, questionOf } from '#site/quizzes/bank.ts';
 
 describe('the question bank of the pages', () => {
   it('has questions for every module, each assigned to an existing lesson', () => {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import chapters from '../../../../content/admin-guide.json' with { type: 'json' };
-import { LANGUAGES } from '../../../../src/i18n/language.ts';
-import { upstreamLinks } from '../../../../src/site/how-to/upstream-links.ts';
-import { siteTexts } from '../../../../src/site/lang.ts';
-import { chapterFor, createForumWords } from '../../../../src/site/search/external-search.ts';
+import chapters from '#content/admin-guide.json' with { type: 'json' };
+import { LANGUAGES } from '#i18n/language.ts';
+import { upstreamLinks } from '#site/how-to/upstream-links.ts';
+import { siteTexts } from '#site/lang.ts';
+import { chapterFor, createForumWords } from '#site/search/external-search.ts';
 
 describe('the chapter for a query', () => {
   it.each([

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { createSearch } from '../../../../src/site/search/engine.ts';
-import type { PageKind, SearchIndex, SearchPage } from '../../../../src/site/search/index-file.ts';
-import { createMessageReader } from '../../../../src/site/search/message.ts';
-import { createVocabulary } from '../../../../src/site/search/vocabulary.ts';
+import { createSearch } from '#site/search/engine.ts';
+import type { PageKind, SearchIndex, SearchPage } from '#site/search/index-file.ts';
+import { createMessageReader } from '#site/search/message.ts';
+import { createVocabulary } from '#site/search/vocabulary.ts';
 
 const LIST = 'how-to/error-messages/';
 const signs: Record<string, string> = parse(readFileSync('content/search.yaml', 'utf8')).messageSigns;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { createSearch } from '../../../../src/site/search/engine.ts';
-import type { PageKind, SearchPage } from '../../../../src/site/search/index-file.ts';
+import { createSearch } from '#site/search/engine.ts';
+import type { PageKind, SearchPage } from '#site/search/index-file.ts';
 
 function page(path: string, kind: PageKind, title: string, text: string, terms: string[] = []): SearchPage {
   return { path, kind, title, description: '', terms, sections: [{ anchor: '', heading: '', text }] };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { createSearch } from '../../../../src/site/search/engine.ts';
-import { readPage } from '../../../../src/site/search/read-page.ts';
+import { createSearch } from '#site/search/engine.ts';
+import { readPage } from '#site/search/read-page.ts';
 
 const page = (path, kind, title, text, terms = []) => ({
   path,

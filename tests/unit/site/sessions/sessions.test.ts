@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import de from '../../../../content/i18n/session.de.json' with { type: 'json' };
-import en from '../../../../content/i18n/session.en.json' with { type: 'json' };
-import { parseScriptLine } from '../../../../src/course/script/play.ts';
-import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import { startText, stepSentence } from '../../../../src/site/sessions/captions.ts';
-import { clickLines } from '../../../../src/site/sessions/click-lines.ts';
-import { playSession } from '../../../../src/site/sessions/play-session.ts';
+import de from '#content/i18n/session.de.json' with { type: 'json' };
+import en from '#content/i18n/session.en.json' with { type: 'json' };
+import { parseScriptLine } from '#course/script/play.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { startText, stepSentence } from '#site/sessions/captions.ts';
+import { clickLines } from '#site/sessions/click-lines.ts';
+import { playSession } from '#site/sessions/play-session.ts';
 
 describe('a session of a lesson', () => {
   it('calls the demo’s VM `shop`', () => {

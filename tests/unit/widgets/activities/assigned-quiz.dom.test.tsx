@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { byKey } from '../../../../src/course/quiz/local-bank.ts';
-import { localBank } from '../../../../src/site/quizzes/bank.ts';
-import { AssignedQuiz } from '../../../../src/widgets/activities/assignment/learner/questions/AssignedQuiz.tsx';
+import { byKey } from '#course/quiz/local-bank.ts';
+import { localBank } from '#site/quizzes/bank.ts';
+import { AssignedQuiz } from '#widgets/activities/assignment/learner/questions/AssignedQuiz.tsx';
 import { inLanguage } from '../../support/language.ts';
 import { open, shown } from '../explorables/widget-page.ts';
 

@@ -1,9 +1,9 @@
 /** The answers in a paper lab and in a written exam are not discarded or closed without a question. */
 import { expect, it, vi } from 'vitest';
-import { byKey } from '../../../../src/course/quiz/local-bank.ts';
-import { localBank } from '../../../../src/site/quizzes/bank.ts';
-import { AssignedExam } from '../../../../src/widgets/activities/assignment/learner/questions/AssignedExam.tsx';
-import PaperLab from '../../../../src/widgets/activities/lab/PaperLab.tsx';
+import { byKey } from '#course/quiz/local-bank.ts';
+import { localBank } from '#site/quizzes/bank.ts';
+import { AssignedExam } from '#widgets/activities/assignment/learner/questions/AssignedExam.tsx';
+import PaperLab from '#widgets/activities/lab/PaperLab.tsx';
 import { inLanguage } from '../../support/language.ts';
 import { agree, decline } from '../../support/question.ts';
 import { open, press } from '../explorables/widget-page.ts';

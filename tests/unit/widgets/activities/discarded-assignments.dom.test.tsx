@@ -1,27 +1,23 @@
 /** A trainer's draft, the hand-ins on the results page and a learner's assignment are not discarded without a question. */
 import { act, fireEvent } from '@testing-library/preact/pure';
 import { describe, expect, it, vi } from 'vitest';
-import {
-  assignmentId,
-  readAssignment,
-  writeAssignment,
-} from '../../../../src/course/assignment/assignment.ts';
-import { assignmentDraftFile } from '../../../../src/course/assignment/draft.ts';
-import { writeHandIn } from '../../../../src/course/assignment/hand-in.ts';
-import { withAssignment } from '../../../../src/course/assignment/saved.ts';
-import { savedAssignmentIds } from '../../../../src/course/assignment/saved-ids.ts';
-import CreateAssignment from '../../../../src/widgets/activities/assignment/create/CreateAssignment.tsx';
-import Assignments from '../../../../src/widgets/activities/assignment/learner/Assignments.tsx';
-import Results from '../../../../src/widgets/activities/results/Results.tsx';
-import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
-import { progressStore } from '../../../../src/widgets/ui/progress/store.ts';
+import { assignmentId, readAssignment, writeAssignment } from '#course/assignment/assignment.ts';
+import { assignmentDraftFile } from '#course/assignment/draft.ts';
+import { writeHandIn } from '#course/assignment/hand-in.ts';
+import { withAssignment } from '#course/assignment/saved.ts';
+import { savedAssignmentIds } from '#course/assignment/saved-ids.ts';
+import CreateAssignment from '#widgets/activities/assignment/create/CreateAssignment.tsx';
+import Assignments from '#widgets/activities/assignment/learner/Assignments.tsx';
+import Results from '#widgets/activities/results/Results.tsx';
+import { adoptParts } from '#widgets/ui/frame/address.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 import { chooseFiles } from '../../support/choose-files.ts';
 import { agree, decline, expectNoQuestion } from '../../support/question.ts';
 import { button, leave, open, press, reload, shown } from '../explorables/widget-page.ts';
 import { prepareProgress } from '../study/saved-progress.ts';
 
 const job = vi.hoisted(() => ({ phase: 'running', parts: [], run() {}, cancel() {}, clear() {} }));
-vi.mock('../../../../src/widgets/ui/job/useJob.ts', () => ({ useJob: () => job }));
+vi.mock('#widgets/ui/job/useJob.ts', () => ({ useJob: () => job }));
 
 prepareProgress();
 

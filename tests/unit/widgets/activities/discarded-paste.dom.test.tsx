@@ -1,21 +1,21 @@
 /** Pasted output, changed assumptions and the result of a lab check are not discarded without a question. */
 import { act } from '@testing-library/preact/pure';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { defaultAssumptions } from '../../../../src/my-cluster/assumptions.ts';
-import { importCluster } from '../../../../src/my-cluster/resolve/resolve.ts';
-import LabCheck from '../../../../src/widgets/activities/lab-check/LabCheck.tsx';
-import { EXAMPLE } from '../../../../src/widgets/activities/my-cluster/example.ts';
-import MyCluster from '../../../../src/widgets/activities/my-cluster/MyCluster.tsx';
-import { encodeCluster } from '../../../../src/widgets/activities/my-cluster/share-link.ts';
-import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
-import { fragmentTo } from '../../../../src/widgets/ui/frame/fragment.ts';
-import { progressStore } from '../../../../src/widgets/ui/progress/store.ts';
+import { defaultAssumptions } from '#my-cluster/assumptions.ts';
+import { importCluster } from '#my-cluster/resolve/resolve.ts';
+import LabCheck from '#widgets/activities/lab-check/LabCheck.tsx';
+import { EXAMPLE } from '#widgets/activities/my-cluster/example.ts';
+import MyCluster from '#widgets/activities/my-cluster/MyCluster.tsx';
+import { encodeCluster } from '#widgets/activities/my-cluster/share-link.ts';
+import { adoptParts } from '#widgets/ui/frame/address.ts';
+import { fragmentTo } from '#widgets/ui/frame/fragment.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 import { agree, decline, expectNoQuestion } from '../../support/question.ts';
 import { field, leave, open, press, shown, write } from '../explorables/widget-page.ts';
 import { prepareProgress } from '../study/saved-progress.ts';
 
 const job = vi.hoisted(() => ({ phase: 'idle', parts: [], run() {}, cancel() {}, clear() {} }));
-vi.mock('../../../../src/widgets/ui/job/useJob.ts', () => ({ useJob: () => job }));
+vi.mock('#widgets/ui/job/useJob.ts', () => ({ useJob: () => job }));
 
 prepareProgress();
 afterEach(() => {

@@ -1,13 +1,13 @@
 /** A result about pasted output is never presented as that of a text that was changed since. */
 import { cleanup, fireEvent, render, within } from '@testing-library/preact/pure';
 import { afterEach, expect, it, vi } from 'vitest';
-import LabCheck from '../../../../src/widgets/activities/lab-check/LabCheck.tsx';
-import { EXAMPLE } from '../../../../src/widgets/activities/my-cluster/example.ts';
-import MyCluster from '../../../../src/widgets/activities/my-cluster/MyCluster.tsx';
+import LabCheck from '#widgets/activities/lab-check/LabCheck.tsx';
+import { EXAMPLE } from '#widgets/activities/my-cluster/example.ts';
+import MyCluster from '#widgets/activities/my-cluster/MyCluster.tsx';
 import { chooseFiles } from '../../support/choose-files.ts';
 
 const job = vi.hoisted(() => ({ phase: 'idle', parts: [], run() {}, cancel() {}, clear() {} }));
-vi.mock('../../../../src/widgets/ui/job/useJob.ts', () => ({ useJob: () => job }));
+vi.mock('#widgets/ui/job/useJob.ts', () => ({ useJob: () => job }));
 
 const page = () => within(document.body);
 const type = (value: string) => fireEvent.input(document.querySelector('#mc-paste'), { target: { value } });

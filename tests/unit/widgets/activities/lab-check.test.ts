@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { judgeLab } from '../../../../src/my-cluster/lab-check/judge.ts';
-import { storedResult } from '../../../../src/my-cluster/lab-check/result.ts';
-import { DUAL_NODE_ID } from '../../../../src/site/exercises/catalog.ts';
-import { loadExercise } from '../../../../src/site/exercises/index.ts';
-import { stepPaths } from '../../../../src/site/labs/step-paths.ts';
-import { resultText } from '../../../../src/widgets/activities/lab-check/LabCheck.tsx';
-import { labCheckTexts, lookForText } from '../../../../src/widgets/activities/lab-check/texts.ts';
+import { judgeLab } from '#my-cluster/lab-check/judge.ts';
+import { storedResult } from '#my-cluster/lab-check/result.ts';
+import { DUAL_NODE_ID } from '#site/exercises/catalog.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { stepPaths } from '#site/labs/step-paths.ts';
+import { resultText } from '#widgets/activities/lab-check/LabCheck.tsx';
+import { labCheckTexts, lookForText } from '#widgets/activities/lab-check/texts.ts';
 import { build, collect, exercise } from '../../my-cluster/lab-check/builds.ts';
 import { importOrThrow } from '../../my-cluster/support.ts';
 

@@ -1,14 +1,14 @@
 /** What happens to a page's saved work from outside: a second tab opens it, or the storage fills up. */
 import { fireEvent } from '@testing-library/preact/pure';
 import { expect, onTestFinished, vi } from 'vitest';
-import { encodeRun } from '../../../../src/course/run/saved-run.ts';
-import { runAtOnce } from '../../../../src/course/script/run.ts';
-import { parseSolution } from '../../../../src/course/script/script.ts';
-import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import type { Start } from '../../../../src/course/start/start.ts';
-import { reportProgressProblems } from '../../../../src/site/client/progress-notice.ts';
-import { refusedEntries } from '../../../../src/widgets/ui/frame/unsaved.ts';
-import { progressStore } from '../../../../src/widgets/ui/progress/store.ts';
+import { encodeRun } from '#course/run/saved-run.ts';
+import { runAtOnce } from '#course/script/run.ts';
+import { parseSolution } from '#course/script/script.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import type { Start } from '#course/start/start.ts';
+import { reportProgressProblems } from '#site/client/progress-notice.ts';
+import { refusedEntries } from '#widgets/ui/frame/unsaved.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 import { FakeChannel } from '../../support/channels.ts';
 import { enter, fill, find, PROMPT, press, until, untilText } from '../workbench/page.tsx';
 

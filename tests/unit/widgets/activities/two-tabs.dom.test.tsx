@@ -1,16 +1,16 @@
 /** Labs, assigned tasks and shared drills each tell `Ownership` which work is theirs and where it is saved. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { type Assignment, assignmentId } from '../../../../src/course/assignment/assignment.ts';
-import { withAssignment, workKey } from '../../../../src/course/assignment/saved.ts';
-import { caseNumberOf } from '../../../../src/course/drill/case-number.ts';
-import { packFile } from '../../../../src/course/files/packed.ts';
-import { readSection } from '../../../../src/course/progress/saved-progress.ts';
-import { loadExercise } from '../../../../src/site/exercises/index.ts';
-import { ticketSummaries } from '../../../../src/site/exercises/tickets.ts';
-import SharedExercise from '../../../../src/widgets/activities/shared-exercise/SharedExercise.tsx';
-import Task from '../../../../src/widgets/activities/task/Task.tsx';
-import { localBackend } from '../../../../src/widgets/ui/progress/backend.ts';
-import { ProgressStore, progressStore } from '../../../../src/widgets/ui/progress/store.ts';
+import { type Assignment, assignmentId } from '#course/assignment/assignment.ts';
+import { withAssignment, workKey } from '#course/assignment/saved.ts';
+import { caseNumberOf } from '#course/drill/case-number.ts';
+import { packFile } from '#course/files/packed.ts';
+import { readSection } from '#course/progress/saved-progress.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { ticketSummaries } from '#site/exercises/tickets.ts';
+import SharedExercise from '#widgets/activities/shared-exercise/SharedExercise.tsx';
+import Task from '#widgets/activities/task/Task.tsx';
+import { localBackend } from '#widgets/ui/progress/backend.ts';
+import { ProgressStore, progressStore } from '#widgets/ui/progress/store.ts';
 import { SHARED_DRILL } from '../../course/exercise/shared-files.ts';
 import { stubChannels } from '../../support/channels.ts';
 import { closePage, newName, openPage } from '../workbench/page.tsx';

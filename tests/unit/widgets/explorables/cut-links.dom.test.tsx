@@ -1,16 +1,11 @@
 /** A link that a mail program or a line break has cut must not open other settings without a notice. */
 import { act } from '@testing-library/preact/pure';
 import { describe, expect, it } from 'vitest';
-import Calculator from '../../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
-import Planner from '../../../../src/widgets/explorables/availability/cluster-planner/ClusterPlanner.tsx';
-import Replication from '../../../../src/widgets/explorables/cluster/replication/ReplicationExplorer.tsx';
-import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
-import {
-  fragmentTo,
-  parseFragment,
-  readPart,
-  trimPunctuation,
-} from '../../../../src/widgets/ui/frame/fragment.ts';
+import Calculator from '#widgets/explorables/availability/calculator/Calculator.tsx';
+import Planner from '#widgets/explorables/availability/cluster-planner/ClusterPlanner.tsx';
+import Replication from '#widgets/explorables/cluster/replication/ReplicationExplorer.tsx';
+import { adoptParts } from '#widgets/ui/frame/address.ts';
+import { fragmentTo, parseFragment, readPart, trimPunctuation } from '#widgets/ui/frame/fragment.ts';
 import { choose, open, shown, slide, write } from './widget-page.ts';
 
 function enterPlan(): void {

@@ -1,15 +1,15 @@
 import { render } from '@testing-library/preact/pure';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import BlockDiagram from '../../../../src/widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
-import Calculator from '../../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
-import NinesRuler from '../../../../src/widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
-import OutageTimeline from '../../../../src/widgets/explorables/availability/outage-timeline/OutageTimeline.tsx';
-import CapacityCalculator from '../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
-import ExpansionGame from '../../../../src/widgets/explorables/zfs/expand-pool/ExpansionGame.tsx';
-import FromAToB from '../../../../src/widgets/explorables/zfs/expand-pool/FromAToB.tsx';
-import RemoveCheck from '../../../../src/widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
-import FillLevel from '../../../../src/widgets/explorables/zfs/fill-level/FillLevel.tsx';
-import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
+import BlockDiagram from '#widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
+import Calculator from '#widgets/explorables/availability/calculator/Calculator.tsx';
+import NinesRuler from '#widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
+import OutageTimeline from '#widgets/explorables/availability/outage-timeline/OutageTimeline.tsx';
+import CapacityCalculator from '#widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
+import ExpansionGame from '#widgets/explorables/zfs/expand-pool/ExpansionGame.tsx';
+import FromAToB from '#widgets/explorables/zfs/expand-pool/FromAToB.tsx';
+import RemoveCheck from '#widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
+import FillLevel from '#widgets/explorables/zfs/fill-level/FillLevel.tsx';
+import { adoptParts } from '#widgets/ui/frame/address.ts';
 
 const UNREADABLE = ['nonsense', '%E0%A4%A'];
 

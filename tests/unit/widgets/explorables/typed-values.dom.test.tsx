@@ -2,13 +2,13 @@
 import { act, render, within } from '@testing-library/preact/pure';
 import { userEvent } from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
-import BlockDiagram from '../../../../src/widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
-import Calculator from '../../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
-import OutageTimeline from '../../../../src/widgets/explorables/availability/outage-timeline/OutageTimeline.tsx';
-import CapacityCalculator from '../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
-import { decodePool } from '../../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
-import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
-import { parseFragment, readPart } from '../../../../src/widgets/ui/frame/fragment.ts';
+import BlockDiagram from '#widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
+import Calculator from '#widgets/explorables/availability/calculator/Calculator.tsx';
+import OutageTimeline from '#widgets/explorables/availability/outage-timeline/OutageTimeline.tsx';
+import CapacityCalculator from '#widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
+import { decodePool } from '#widgets/explorables/zfs/pool-setup/pool-link.ts';
+import { adoptParts } from '#widgets/ui/frame/address.ts';
+import { parseFragment, readPart } from '#widgets/ui/frame/fragment.ts';
 
 const FIELDS = ['goal', 'per-year', 'per-month', 'mtbf', 'mttr'];
 

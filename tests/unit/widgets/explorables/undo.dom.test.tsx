@@ -1,12 +1,12 @@
 /** Whatever replaces the settings of a linked tool can be undone, also after a reload. */
 import { act, fireEvent } from '@testing-library/preact/pure';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import BlockDiagram from '../../../../src/widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
-import Calculator from '../../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
-import Planner from '../../../../src/widgets/explorables/availability/cluster-planner/ClusterPlanner.tsx';
-import OutageTimeline from '../../../../src/widgets/explorables/availability/outage-timeline/OutageTimeline.tsx';
-import CapacityCalculator from '../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
-import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
+import BlockDiagram from '#widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
+import Calculator from '#widgets/explorables/availability/calculator/Calculator.tsx';
+import Planner from '#widgets/explorables/availability/cluster-planner/ClusterPlanner.tsx';
+import OutageTimeline from '#widgets/explorables/availability/outage-timeline/OutageTimeline.tsx';
+import CapacityCalculator from '#widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
+import { adoptParts } from '#widgets/ui/frame/address.ts';
 import { button, chooseInMenu, leave, open, press, reload, reset, unfold } from './widget-page.ts';
 
 // Unlike a browser, happy-dom reports a cancelled animation as an unhandled rejection.

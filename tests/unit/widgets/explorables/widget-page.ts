@@ -2,7 +2,7 @@
 import { act, cleanup, fireEvent, render } from '@testing-library/preact/pure';
 import type { JSX } from 'preact';
 import { expect, onTestFinished, vi } from 'vitest';
-import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
+import { adoptParts } from '#widgets/ui/frame/address.ts';
 import { stubProperty } from '../../support/dom.ts';
 
 type Name = string | RegExp;

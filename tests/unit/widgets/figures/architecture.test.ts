@@ -1,9 +1,9 @@
 /** The comparison of the three architectures beside the full simulator. */
 import { describe, expect, it } from 'vitest';
-import { presetRun } from '../../../../src/course/three-architectures/preset-runs.ts';
-import { downtimeMs } from '../../../../src/simulator/experiments/client-view.ts';
-import { HA_TIMEOUTS } from '../../../../src/site/figures/worked/failover-plan.ts';
-import { FIGURES } from '../../../../src/widgets/figures/architecture/ArchitectureFigures.tsx';
+import { presetRun } from '#course/three-architectures/preset-runs.ts';
+import { downtimeMs } from '#simulator/experiments/client-view.ts';
+import { HA_TIMEOUTS } from '#site/figures/worked/failover-plan.ts';
+import { FIGURES } from '#widgets/figures/architecture/ArchitectureFigures.tsx';
 import { frameOf, restAfter, stopsFrom, textsIn } from './frames.ts';
 
 const figure = FIGURES.comparison;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { FIGURES } from '../../../../src/widgets/figures/availability/AvailabilityFigures.tsx';
-import { momentAt, momentWith } from '../../../../src/widgets/ui/live-figure/time.ts';
+import { FIGURES } from '#widgets/figures/availability/AvailabilityFigures.tsx';
+import { momentAt, momentWith } from '#widgets/ui/live-figure/time.ts';
 import { htmlIn } from '../../support/language.ts';
 import { frameOf, restAfter, textsIn } from './frames.ts';
 

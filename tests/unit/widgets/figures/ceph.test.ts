@@ -1,10 +1,10 @@
 /** The figures that introduce Ceph beside the full simulator. */
 import { describe, expect, it } from 'vitest';
+import { presetRun } from '#course/three-architectures/preset-runs.ts';
+import { runTimeline } from '#course/three-architectures/run.ts';
+import { momentWith } from '#widgets/figures/authoring.ts';
+import { FIGURES } from '#widgets/figures/ceph/CephFigures.tsx';
 import { results, values } from '../../../../labs/compare-storage/checks.ts';
-import { presetRun } from '../../../../src/course/three-architectures/preset-runs.ts';
-import { runTimeline } from '../../../../src/course/three-architectures/run.ts';
-import { momentWith } from '../../../../src/widgets/figures/authoring.ts';
-import { FIGURES } from '../../../../src/widgets/figures/ceph/CephFigures.tsx';
 import { frameOf, restAfter, textsIn } from './frames.ts';
 
 /** What the customers' labels say, from the top row to the bottom one. */

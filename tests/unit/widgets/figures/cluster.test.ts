@@ -1,6 +1,6 @@
 /** The figures that introduce a cluster, beside the full simulator. */
 import { expect, it } from 'vitest';
-import { FIGURES } from '../../../../src/widgets/figures/cluster/ClusterFigures.tsx';
+import { FIGURES } from '#widgets/figures/cluster/ClusterFigures.tsx';
 import { Console } from '../../shell/programs/system/console.ts';
 import { frameOf, restAfter, textsIn } from './frames.ts';
 

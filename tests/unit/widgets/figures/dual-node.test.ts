@@ -1,15 +1,15 @@
 /** The figures on the parts of a dual node beside the full simulator. */
 import { describe, expect, it } from 'vitest';
-import { planDisks } from '../../../../src/course/models/cluster-planner/disks.ts';
-import { planMemory } from '../../../../src/course/models/cluster-planner/memory.ts';
-import { ASSUMPTIONS } from '../../../../src/course/models/cluster-planner/needs.ts';
-import { masterOf } from '../../../../src/simulator/experiments/failover.ts';
-import { isQuorate } from '../../../../src/simulator/quorum/views.ts';
-import { presets } from '../../../../src/simulator/scenarios/presets.ts';
-import { LAB_ADDRESSES } from '../../../../src/site/figures/lab-addresses.ts';
-import { HA_TIMEOUTS } from '../../../../src/site/figures/worked/failover-plan.ts';
-import { FIGURES } from '../../../../src/widgets/figures/dual-node/DualNodeFigures.tsx';
-import { wiringPlan } from '../../../../src/widgets/figures/dual-node/wiring.tsx';
+import { planDisks } from '#course/models/cluster-planner/disks.ts';
+import { planMemory } from '#course/models/cluster-planner/memory.ts';
+import { ASSUMPTIONS } from '#course/models/cluster-planner/needs.ts';
+import { masterOf } from '#simulator/experiments/failover.ts';
+import { isQuorate } from '#simulator/quorum/views.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
+import { LAB_ADDRESSES } from '#site/figures/lab-addresses.ts';
+import { HA_TIMEOUTS } from '#site/figures/worked/failover-plan.ts';
+import { FIGURES } from '#widgets/figures/dual-node/DualNodeFigures.tsx';
+import { wiringPlan } from '#widgets/figures/dual-node/wiring.tsx';
 import { frameOf, restAfter, stopsFrom, textsIn } from './frames.ts';
 import { haShopOn, simulatedCluster } from './simulated-cluster.ts';
 

@@ -1,11 +1,11 @@
 /** What holds for every live figure, in each frame that a reader can step to. */
 
 import { describe, expect, it } from 'vitest';
-import { LANGUAGES } from '../../../../src/i18n/language.ts';
-import { figureNamed, WIDTHS } from '../../../../src/widgets/ui/live-figure/figure.ts';
-import { promptOf } from '../../../../src/widgets/ui/live-figure/LiveFigure.tsx';
-import { advance } from '../../../../src/widgets/ui/live-figure/reading.ts';
-import { currentStep, stepsOf } from '../../../../src/widgets/ui/live-figure/steps.ts';
+import { LANGUAGES } from '#i18n/language.ts';
+import { figureNamed, WIDTHS } from '#widgets/ui/live-figure/figure.ts';
+import { promptOf } from '#widgets/ui/live-figure/LiveFigure.tsx';
+import { advance } from '#widgets/ui/live-figure/reading.ts';
+import { currentStep, stepsOf } from '#widgets/ui/live-figure/steps.ts';
 import { htmlIn } from '../../support/language.ts';
 import { frameOf, reachableMoments, stopsFrom } from './frames.ts';
 

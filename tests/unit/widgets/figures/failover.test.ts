@@ -1,12 +1,12 @@
 /** The failover figures beside the full simulator. */
 import { describe, expect, it } from 'vitest';
-import { PLANNED_FAILOVER_MINUTES } from '../../../../src/course/models/cluster/failover-seconds.ts';
-import { masterOf, measureFailover } from '../../../../src/simulator/experiments/failover.ts';
-import { isQuorate } from '../../../../src/simulator/quorum/views.ts';
-import { presets } from '../../../../src/simulator/scenarios/presets.ts';
-import { BOOT_SECONDS, HA_TIMEOUTS } from '../../../../src/site/figures/worked/failover-plan.ts';
-import { FIGURES } from '../../../../src/widgets/figures/failover/FailoverFigures.tsx';
-import { MASTER } from '../../../../src/widgets/figures/failover/master.tsx';
+import { PLANNED_FAILOVER_MINUTES } from '#course/models/cluster/failover-seconds.ts';
+import { masterOf, measureFailover } from '#simulator/experiments/failover.ts';
+import { isQuorate } from '#simulator/quorum/views.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
+import { BOOT_SECONDS, HA_TIMEOUTS } from '#site/figures/worked/failover-plan.ts';
+import { FIGURES } from '#widgets/figures/failover/FailoverFigures.tsx';
+import { MASTER } from '#widgets/figures/failover/master.tsx';
 import { frameOf, stopsFrom, textsIn, withAction } from './frames.ts';
 import { haShopOn, simulatedCluster } from './simulated-cluster.ts';
 

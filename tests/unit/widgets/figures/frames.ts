@@ -1,6 +1,6 @@
 /** Operates a live figure as a reader does, without a browser. */
 
-import { HA_TIMEOUTS } from '../../../../src/site/figures/worked/failover-plan.ts';
+import { HA_TIMEOUTS } from '#site/figures/worked/failover-plan.ts';
 import { htmlIn } from '../../support/language.ts';
 
 const START = { time: 0, actions: [] };

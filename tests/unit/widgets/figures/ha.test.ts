@@ -1,8 +1,8 @@
 /** The figures on HA beside the full simulator. */
 import { describe, expect, it } from 'vitest';
-import { locateGuest } from '../../../../src/simulator/guests/config.ts';
-import { isAnswering } from '../../../../src/simulator/guests/heartbeat.ts';
-import { FIGURES } from '../../../../src/widgets/figures/ha/HaFigures.tsx';
+import { locateGuest } from '#simulator/guests/config.ts';
+import { isAnswering } from '#simulator/guests/heartbeat.ts';
+import { FIGURES } from '#widgets/figures/ha/HaFigures.tsx';
 import { power, startPair, type, wait } from '../../simulator/guests-on-zfs.ts';
 import { frameOf, reachableMoments, restAfter, textsIn } from './frames.ts';
 

@@ -1,10 +1,10 @@
 /** The figures on live migration beside the simulator's pre-copy. */
 
 import { describe, expect, it } from 'vitest';
-import { precopy } from '../../../../src/simulator/migration/memory.ts';
-import { FIGURES } from '../../../../src/widgets/figures/migration/MigrationFigures.tsx';
-import { SQUARES, storyOf } from '../../../../src/widgets/figures/migration/story.ts';
-import { momentWith } from '../../../../src/widgets/ui/live-figure/time.ts';
+import { precopy } from '#simulator/migration/memory.ts';
+import { FIGURES } from '#widgets/figures/migration/MigrationFigures.tsx';
+import { SQUARES, storyOf } from '#widgets/figures/migration/story.ts';
+import { momentWith } from '#widgets/ui/live-figure/time.ts';
 import { htmlIn } from '../../support/language.ts';
 import { frameOf, restAfter, textsIn } from './frames.ts';
 

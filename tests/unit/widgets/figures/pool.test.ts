@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { FIGURES as LIMITS } from '../../../../src/widgets/figures/pool/LimitFigures.tsx';
-import { FIGURES as POOLS } from '../../../../src/widgets/figures/pool/PoolFigures.tsx';
-import { momentWith } from '../../../../src/widgets/ui/live-figure/time.ts';
+import { FIGURES as LIMITS } from '#widgets/figures/pool/LimitFigures.tsx';
+import { FIGURES as POOLS } from '#widgets/figures/pool/PoolFigures.tsx';
+import { momentWith } from '#widgets/ui/live-figure/time.ts';
 import { play } from '../../shell/damage/play.ts';
 import { frameOf, restAfter, textsIn } from './frames.ts';
 

@@ -1,11 +1,11 @@
 /** The quorum figures beside the full simulator. */
 import { describe, expect, it } from 'vitest';
-import { masterOf } from '../../../../src/simulator/experiments/failover.ts';
-import { isQuorate } from '../../../../src/simulator/quorum/views.ts';
-import { presets } from '../../../../src/simulator/scenarios/presets.ts';
-import { HA_TIMEOUTS } from '../../../../src/site/figures/worked/failover-plan.ts';
-import { failoverCase } from '../../../../src/widgets/figures/failover-case.ts';
-import { FIGURES } from '../../../../src/widgets/figures/quorum/QuorumFigures.tsx';
+import { masterOf } from '#simulator/experiments/failover.ts';
+import { isQuorate } from '#simulator/quorum/views.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
+import { HA_TIMEOUTS } from '#site/figures/worked/failover-plan.ts';
+import { failoverCase } from '#widgets/figures/failover-case.ts';
+import { FIGURES } from '#widgets/figures/quorum/QuorumFigures.tsx';
 import { frameOf, restAfter, stopsFrom, textsIn } from './frames.ts';
 import { haShopOn, simulatedCluster } from './simulated-cluster.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { FIGURES as ZFS } from '../../../../src/widgets/figures/raid-and-checksum/ChecksumFigures.tsx';
-import { FIGURES as RAID } from '../../../../src/widgets/figures/raid-and-checksum/RaidFigures.tsx';
+import { FIGURES as ZFS } from '#widgets/figures/raid-and-checksum/ChecksumFigures.tsx';
+import { FIGURES as RAID } from '#widgets/figures/raid-and-checksum/RaidFigures.tsx';
 import { play } from '../../shell/damage/play.ts';
 import { frameOf, restAfter, stopsFrom, textsIn } from './frames.ts';
 

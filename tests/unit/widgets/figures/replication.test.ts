@@ -1,8 +1,8 @@
 /** The replication figures beside the full simulator. */
 
 import { describe, expect, it } from 'vitest';
-import { localJobs } from '../../../../src/simulator/replication/due.ts';
-import { FIGURES } from '../../../../src/widgets/figures/replication/ReplicationFigures.tsx';
+import { localJobs } from '#simulator/replication/due.ts';
+import { FIGURES } from '#widgets/figures/replication/ReplicationFigures.tsx';
 import { startPair, type, wait } from '../../simulator/guests-on-zfs.ts';
 import { htmlIn } from '../../support/language.ts';
 import { frameOf, restAfter, stopsFrom, textsIn, withAction } from './frames.ts';

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { playSession } from '../../../../src/site/sessions/play-session.ts';
-import { FIGURES as HA } from '../../../../src/widgets/figures/ha/HaFigures.tsx';
-import { FIGURES } from '../../../../src/widgets/figures/replication/ReplicationFigures.tsx';
+import { playSession } from '#site/sessions/play-session.ts';
+import { FIGURES as HA } from '#widgets/figures/ha/HaFigures.tsx';
+import { FIGURES } from '#widgets/figures/replication/ReplicationFigures.tsx';
 import { frameOf, restAfter, stopsFrom, textsIn, withAction } from './frames.ts';
 
 const START = { time: 0, actions: [] };

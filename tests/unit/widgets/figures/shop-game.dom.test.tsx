@@ -1,16 +1,16 @@
 /** The game's challenges over reloads, links and skipping. The simulator plays in place of the worker. */
 import { cleanup, fireEvent, render, within } from '@testing-library/preact/pure';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { CHALLENGES, NEW_GAME } from '../../../../src/course/models/shop-game/game.ts';
-import { playGame } from '../../../../src/course/models/shop-game/play.ts';
-import ShopGame from '../../../../src/widgets/figures/shop-game/ShopGame.tsx';
-import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
-import { progressStore } from '../../../../src/widgets/ui/progress/store.ts';
+import { CHALLENGES, NEW_GAME } from '#course/models/shop-game/game.ts';
+import { playGame } from '#course/models/shop-game/play.ts';
+import ShopGame from '#widgets/figures/shop-game/ShopGame.tsx';
+import { adoptParts } from '#widgets/ui/frame/address.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 import { playFrames, setInView } from '../../support/dom.ts';
 
-vi.mock('../../../../src/widgets/figures/shop-game/useRounds.ts', async () => {
+vi.mock('#widgets/figures/shop-game/useRounds.ts', async () => {
   const { useMemo } = await import('preact/hooks');
-  const { playGame } = await import('../../../../src/course/models/shop-game/play.ts');
+  const { playGame } = await import('#course/models/shop-game/play.ts');
   return {
     useRounds: (game) => ({
       status: 'ready',

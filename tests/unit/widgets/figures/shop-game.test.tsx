@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { MOVES_MAX, NEW_GAME } from '../../../../src/course/models/shop-game/game.ts';
-import { playGame } from '../../../../src/course/models/shop-game/play.ts';
-import { REASONS } from '../../../../src/course/models/shop-game/rounds.ts';
-import { LANGUAGES } from '../../../../src/i18n/language.ts';
-import { gameFrame } from '../../../../src/widgets/figures/shop-game/frame.tsx';
-import { GAME_CODEC } from '../../../../src/widgets/figures/shop-game/link.ts';
-import { gameTexts } from '../../../../src/widgets/figures/shop-game/texts.ts';
+import { MOVES_MAX, NEW_GAME } from '#course/models/shop-game/game.ts';
+import { playGame } from '#course/models/shop-game/play.ts';
+import { REASONS } from '#course/models/shop-game/rounds.ts';
+import { LANGUAGES } from '#i18n/language.ts';
+import { gameFrame } from '#widgets/figures/shop-game/frame.tsx';
+import { GAME_CODEC } from '#widgets/figures/shop-game/link.ts';
+import { gameTexts } from '#widgets/figures/shop-game/texts.ts';
 import { htmlIn } from '../../support/language.ts';
 
 const frameOf = (moves, time, lang = 'en', layout = 'wide') => {

@@ -1,7 +1,7 @@
 /** A cluster in the full simulator, against which the figures' outcomes are checked. */
-import { clusterSubsystems } from '../../../../src/simulator/cluster.ts';
-import { createEngine } from '../../../../src/simulator/kernel/engine.ts';
-import { createWorld } from '../../../../src/simulator/scenario.ts';
+import { clusterSubsystems } from '#simulator/cluster.ts';
+import { createEngine } from '#simulator/kernel/engine.ts';
+import { createWorld } from '#simulator/scenario.ts';
 
 /** The files that make VM 100 on this node an HA guest. */
 export const haShopOn = (node: string) => ({

@@ -1,10 +1,10 @@
 /** How a slide plays a figure from one stage to the next. */
 
 import { describe, expect, it } from 'vitest';
-import { readWidgets } from '../../../../src/site/build/declarations.ts';
-import { stateOf } from '../../../../src/site/figures/live/Stills.tsx';
-import { motionTo } from '../../../../src/widgets/ui/live-figure/motion.ts';
-import { momentAt, sliderValue } from '../../../../src/widgets/ui/live-figure/time.ts';
+import { readWidgets } from '#site/build/declarations.ts';
+import { stateOf } from '#site/figures/live/Stills.tsx';
+import { motionTo } from '#widgets/ui/live-figure/motion.ts';
+import { momentAt, sliderValue } from '#widgets/ui/live-figure/time.ts';
 import { figureOf } from '../../support/figure-views.tsx';
 import { htmlIn } from '../../support/language.ts';
 import { frameOf } from './frames.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { FIGURES } from '../../../../src/widgets/figures/snapshot/SnapshotFigures.tsx';
-import { transfersIn } from '../../../../src/widgets/figures/snapshot/transfers.ts';
+import { FIGURES } from '#widgets/figures/snapshot/SnapshotFigures.tsx';
+import { transfersIn } from '#widgets/figures/snapshot/transfers.ts';
 import { play } from '../../shell/damage/play.ts';
 import { frameOf, restAfter, textsIn } from './frames.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { formatProgress } from '../../../../src/course/progress/format.ts';
-import { EMPTY_PROGRESS, readEntry, withEntry } from '../../../../src/course/progress/saved-progress.ts';
-import { deleteAll, readImport } from '../../../../src/widgets/study/progress/backup-actions.ts';
+import { formatProgress } from '#course/progress/format.ts';
+import { EMPTY_PROGRESS, readEntry, withEntry } from '#course/progress/saved-progress.ts';
+import { deleteAll, readImport } from '#widgets/study/progress/backup-actions.ts';
 
 it('imports the export of a full storage', async () => {
   const name = '€'.repeat(5_200_000);

@@ -1,12 +1,12 @@
 import { act, fireEvent } from '@testing-library/preact/pure';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { withGrade } from '../../../../src/course/cards/schedule.ts';
-import { readRound, withRound } from '../../../../src/course/practice/practice-round.ts';
-import { START_FRAGMENT } from '../../../../src/course/practice/today.ts';
-import { isPictureKey } from '../../../../src/course/quiz/key.ts';
-import Practice from '../../../../src/widgets/study/practice/Practice.tsx';
-import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
-import { progressStore } from '../../../../src/widgets/ui/progress/store.ts';
+import { withGrade } from '#course/cards/schedule.ts';
+import { readRound, withRound } from '#course/practice/practice-round.ts';
+import { START_FRAGMENT } from '#course/practice/today.ts';
+import { isPictureKey } from '#course/quiz/key.ts';
+import Practice from '#widgets/study/practice/Practice.tsx';
+import { adoptParts } from '#widgets/ui/frame/address.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 import {
   begin,
   CATALOG,

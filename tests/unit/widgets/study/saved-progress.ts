@@ -1,7 +1,7 @@
 /** Gives each test an empty learner record. */
 import { afterEach, beforeEach, vi } from 'vitest';
-import { localBackend } from '../../../../src/widgets/ui/progress/backend.ts';
-import { progressStore } from '../../../../src/widgets/ui/progress/store.ts';
+import { localBackend } from '#widgets/ui/progress/backend.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 
 /** Makes the store read storage again, as a new page does. */
 export const rereadProgress = () => progressStore.setBackend(localBackend());

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { DocumentStore } from '../../../../src/widgets/ui/files/document-store.ts';
-import { refusedEntries } from '../../../../src/widgets/ui/frame/unsaved.ts';
+import { DocumentStore } from '#widgets/ui/files/document-store.ts';
+import { refusedEntries } from '#widgets/ui/frame/unsaved.ts';
 
 const store = new DocumentStore('quorate.test');
 const stored = new Map();

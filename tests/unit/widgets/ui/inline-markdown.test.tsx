@@ -1,6 +1,6 @@
 import { renderToString } from 'preact-render-to-string';
 import { expect, it } from 'vitest';
-import { InlineMarkdown } from '../../../../src/widgets/ui/text/InlineMarkdown.tsx';
+import { InlineMarkdown } from '#widgets/ui/text/InlineMarkdown.tsx';
 
 it.each([
   ['Run `a * b * c` **now**, *once*', 'Run <code>a * b * c</code> <strong>now</strong>, <em>once</em>'],

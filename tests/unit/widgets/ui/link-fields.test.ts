@@ -1,13 +1,5 @@
 import { expect, test } from 'vitest';
-import {
-  flag,
-  linkCodec,
-  list,
-  oneOf,
-  optional,
-  row,
-  whole,
-} from '../../../../src/widgets/ui/controls/link-fields.ts';
+import { flag, linkCodec, list, oneOf, optional, row, whole } from '#widgets/ui/controls/link-fields.ts';
 
 const initial = { used: 20, isForced: false, vdevs: [{ kind: 'mirror', count: 2 }] as readonly object[] };
 const fields = {

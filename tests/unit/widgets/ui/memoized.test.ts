@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { memoized } from '../../../../src/widgets/ui/drawings/cast/memoized.ts';
+import { memoized } from '#widgets/ui/drawings/cast/memoized.ts';
 
 const Part = memoized(() => null);
 

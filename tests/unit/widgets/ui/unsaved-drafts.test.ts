@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { assignmentDraftFile } from '../../../../src/course/assignment/draft.ts';
+import { assignmentDraftFile } from '#course/assignment/draft.ts';
 import {
   asImported,
   type Draft,
@@ -7,13 +7,8 @@ import {
   exerciseDraftFile,
   storeDraft,
   storeDraftRun,
-} from '../../../../src/widgets/activities/make-exercise/draft.ts';
-import {
-  exportRefusedWork,
-  refusedEntries,
-  refusedWork,
-  storeOrReport,
-} from '../../../../src/widgets/ui/frame/unsaved.ts';
+} from '#widgets/activities/make-exercise/draft.ts';
+import { exportRefusedWork, refusedEntries, refusedWork, storeOrReport } from '#widgets/ui/frame/unsaved.ts';
 
 const draft: Draft = { ...EMPTY_DRAFT, stage: 'solve', marks: [{ position: 1, afterMs: 0 }] };
 const exported = () => exportRefusedWork().map(({ text }) => exerciseDraftFile.read(text));

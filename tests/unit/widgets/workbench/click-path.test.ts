@@ -1,11 +1,11 @@
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
-import { parseSolution } from '../../../../src/course/script/script.ts';
-import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import { clickPath } from '../../../../src/course/web-interface/path.ts';
-import { ClickPath } from '../../../../src/widgets/workbench/click-path/ClickPath.tsx';
-import { describePath } from '../../../../src/widgets/workbench/click-path/describe.ts';
+import { parseSolution } from '#course/script/script.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { clickPath } from '#course/web-interface/path.ts';
+import { ClickPath } from '#widgets/workbench/click-path/ClickPath.tsx';
+import { describePath } from '#widgets/workbench/click-path/describe.ts';
 
 /** No cluster, storage, guest or job exists here yet. */
 const { world } = simulationOf({ cluster: 'empty-pair' });

@@ -1,9 +1,6 @@
 import { h } from 'preact';
 import { expect, it } from 'vitest';
-import {
-  PlainCommandLine,
-  TextWithCommands,
-} from '../../../../src/widgets/workbench/task-pane/CommandLine.tsx';
+import { PlainCommandLine, TextWithCommands } from '#widgets/workbench/task-pane/CommandLine.tsx';
 import { htmlIn } from '../../support/language.ts';
 
 it('makes a button of each quoted command, and of no other code', () => {

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
-import { isEndlessCommand, runClockForCommands } from '../../../../src/widgets/workbench/command-time.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
+import { isEndlessCommand, runClockForCommands } from '#widgets/workbench/command-time.ts';
 import { openScene } from './scene/open-scene.ts';
 
 async function pausedScene() {

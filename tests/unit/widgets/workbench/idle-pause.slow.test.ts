@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { replayJournal } from '../../../../src/course/assignment/grade/replay-journal.ts';
-import { journalOf } from '../../../../src/course/assignment/journal.ts';
-import { runSync } from '../../../../src/course/base/task.ts';
-import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import { expectWait, IDLE_MS, pauseWhenIdle } from '../../../../src/widgets/workbench/idle-pause.ts';
-import { openScene } from '../../../../src/widgets/workbench/scene/page-scenes.ts';
+import { replayJournal } from '#course/assignment/grade/replay-journal.ts';
+import { journalOf } from '#course/assignment/journal.ts';
+import { runSync } from '#course/base/task.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { expectWait, IDLE_MS, pauseWhenIdle } from '#widgets/workbench/idle-pause.ts';
+import { openScene } from '#widgets/workbench/scene/page-scenes.ts';
 
 async function watchedScene(isGraded = false) {
   const scene = openScene('idle', { scenario: 'empty-pair', lang: 'en', pace: '60' });

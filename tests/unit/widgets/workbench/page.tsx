@@ -2,16 +2,16 @@
 import { cleanup, fireEvent, render } from '@testing-library/preact/pure';
 import type { VNode } from 'preact';
 import { expect, vi } from 'vitest';
-import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
-import { prepareLiveRegion } from '../../../../src/widgets/ui/announce/announce.ts';
-import { HOLD_MAX_MS, TYPING_MAX_MS } from '../../../../src/widgets/ui/announce/queue.ts';
-import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
-import { localBackend } from '../../../../src/widgets/ui/progress/backend.ts';
-import { progressStore } from '../../../../src/widgets/ui/progress/store.ts';
-import Begin from '../../../../src/widgets/workbench/cluster-form/Begin.tsx';
-import FreeWorkbench from '../../../../src/widgets/workbench/FreeWorkbench.tsx';
-import { chooseInputMode, inputMode } from '../../../../src/widgets/workbench/input-mode.ts';
-import { loadAllPrograms, pageScenes } from '../../../../src/widgets/workbench/scene/page-scenes.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
+import { prepareLiveRegion } from '#widgets/ui/announce/announce.ts';
+import { HOLD_MAX_MS, TYPING_MAX_MS } from '#widgets/ui/announce/queue.ts';
+import { adoptParts } from '#widgets/ui/frame/address.ts';
+import { localBackend } from '#widgets/ui/progress/backend.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
+import Begin from '#widgets/workbench/cluster-form/Begin.tsx';
+import FreeWorkbench from '#widgets/workbench/FreeWorkbench.tsx';
+import { chooseInputMode, inputMode } from '#widgets/workbench/input-mode.ts';
+import { loadAllPrograms, pageScenes } from '#widgets/workbench/scene/page-scenes.ts';
 import { stubProperty } from '../../support/dom.ts';
 
 await loadAllPrograms();

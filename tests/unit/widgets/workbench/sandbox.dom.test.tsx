@@ -1,7 +1,7 @@
 /** The sandbox: the description in words, the form for another cluster, links and the terminal's sizes. */
 import { afterEach, expect, it } from 'vitest';
-import { encodeRun } from '../../../../src/course/run/saved-run.ts';
-import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
+import { encodeRun } from '#course/run/saved-run.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
 import {
   chooseInMenu,
   closePage,

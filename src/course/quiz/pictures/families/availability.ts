@@ -4,14 +4,14 @@
  * parameters of one question, and each of its rows, a shop or a part, is an answer option.
  */
 import * as z from 'zod/mini';
-import de from '../../../../../content/i18n/picture-availability.de.json' with { type: 'json' };
-import en from '../../../../../content/i18n/picture-availability.en.json' with { type: 'json' };
-import { parallelUnavailability } from '../../../../availability/combine.ts';
-import { yearHours } from '../../../../availability/downtime.ts';
-import { formatNumber, significant } from '../../../../availability/notation/format-number.ts';
-import { durationText } from '../../../../i18n/duration.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import { textsFor } from '../../../../i18n/texts.ts';
+import { parallelUnavailability } from '#availability/combine.ts';
+import { yearHours } from '#availability/downtime.ts';
+import { formatNumber, significant } from '#availability/notation/format-number.ts';
+import de from '#content/i18n/picture-availability.de.json' with { type: 'json' };
+import en from '#content/i18n/picture-availability.en.json' with { type: 'json' };
+import { durationText } from '#i18n/duration.ts';
+import type { Lang } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 import { type AskedCase, type CaseSource, type Family, NONE, type Twin } from '../family.ts';
 
 export const availabilityTexts = (lang: Lang) => textsFor(lang, { de, en });

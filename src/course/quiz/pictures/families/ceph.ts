@@ -5,10 +5,10 @@
 import * as z from 'zod/mini';
 import de from '#content/i18n/picture-ceph.de.json' with { type: 'json' };
 import en from '#content/i18n/picture-ceph.en.json' with { type: 'json' };
-import type { Lang } from '../../../../i18n/language.ts';
-import { formatList } from '../../../../i18n/list.ts';
-import { textsFor } from '../../../../i18n/texts.ts';
-import { majorityOf } from '../../../../simulator/quorum/votequorum.ts';
+import type { Lang } from '#i18n/language.ts';
+import { formatList } from '#i18n/list.ts';
+import { textsFor } from '#i18n/texts.ts';
+import { majorityOf } from '#simulator/quorum/votequorum.ts';
 import { type AskedCase, type CaseSource, type Family, NONE, type Twin } from '../family.ts';
 
 export const cephTexts = (lang: Lang) => textsFor(lang, { de, en });

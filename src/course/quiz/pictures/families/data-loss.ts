@@ -4,11 +4,11 @@
  * `facts` are the parameters of one question, and `ask` words it.
  */
 import * as z from 'zod/mini';
-import de from '../../../../../content/i18n/picture-data-loss.de.json' with { type: 'json' };
-import en from '../../../../../content/i18n/picture-data-loss.en.json' with { type: 'json' };
-import { clockText } from '../../../../i18n/duration.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import { textsFor } from '../../../../i18n/texts.ts';
+import de from '#content/i18n/picture-data-loss.de.json' with { type: 'json' };
+import en from '#content/i18n/picture-data-loss.en.json' with { type: 'json' };
+import { clockText } from '#i18n/duration.ts';
+import type { Lang } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 import { lossAt, nextStartS, type Run } from '../../../models/cluster/replication-timeline.ts';
 import { type AskedCase, type CaseSource, type Family, NONE } from '../family.ts';
 

@@ -4,11 +4,11 @@
  * a follow-up in which one change alters the answer. Sizes are in TB.
  */
 import * as z from 'zod/mini';
-import de from '../../../../../content/i18n/picture-expansion.de.json' with { type: 'json' };
-import en from '../../../../../content/i18n/picture-expansion.en.json' with { type: 'json' };
-import type { Lang } from '../../../../i18n/language.ts';
-import { formatList } from '../../../../i18n/list.ts';
-import { textsFor } from '../../../../i18n/texts.ts';
+import de from '#content/i18n/picture-expansion.de.json' with { type: 'json' };
+import en from '#content/i18n/picture-expansion.en.json' with { type: 'json' };
+import type { Lang } from '#i18n/language.ts';
+import { formatList } from '#i18n/list.ts';
+import { textsFor } from '#i18n/texts.ts';
 import { type AskedCase, answerOf, type CaseSource, type Family, NONE, type Random } from '../family.ts';
 import { isHelper, isUsualWidth, parityOf, toleranceOf } from '../vdev-kinds.ts';
 

@@ -1,5 +1,5 @@
 /** Computes for two kinds of quiz question whether a node's guests can move to the other nodes' free memory. */
-import { majorityOf } from '../../../../simulator/quorum/votequorum.ts';
+import { majorityOf } from '#simulator/quorum/votequorum.ts';
 
 /** `usb` and `pci` are VMs with a passed-through device. */
 const KINDS = ['vm', 'ct', 'usb', 'pci'] as const;

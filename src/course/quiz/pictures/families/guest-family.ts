@@ -6,9 +6,9 @@
 import * as z from 'zod/mini';
 import de from '#content/i18n/picture-guests.de.json' with { type: 'json' };
 import en from '#content/i18n/picture-guests.en.json' with { type: 'json' };
-import type { Lang } from '../../../../i18n/language.ts';
-import { formatList } from '../../../../i18n/list.ts';
-import { textsFor } from '../../../../i18n/texts.ts';
+import type { Lang } from '#i18n/language.ts';
+import { formatList } from '#i18n/list.ts';
+import { textsFor } from '#i18n/texts.ts';
 import { type AskedCase, type Family, NONE, type Random, type Twin } from '../family.ts';
 import { type Evacuation, evacuationsOf, type GuestFacts, gibOf, nodesOf, votesOf } from './guest-cluster.ts';
 

@@ -3,7 +3,7 @@
  * fault scripts in the simulator to get that output. `draw` samples a random question together with its twin, a
  * follow-up with another answer. Questions of equal `shape` are duplicates.
  */
-import { majorityOf } from '../../../../simulator/quorum/votequorum.ts';
+import { majorityOf } from '#simulator/quorum/votequorum.ts';
 import { DUAL_NODE } from '../../../start/presets.ts';
 import type { GuestSpec, Start } from '../../../start/start.ts';
 import { begin } from '../../templates/play.ts';

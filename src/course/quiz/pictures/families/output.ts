@@ -3,10 +3,10 @@
  * `facts` are one question's parameters: the simulator's lines, and a follow-up (`twin`) with another answer.
  */
 import * as z from 'zod/mini';
-import de from '../../../../../content/i18n/picture-output.de.json' with { type: 'json' };
-import en from '../../../../../content/i18n/picture-output.en.json' with { type: 'json' };
-import type { Lang } from '../../../../i18n/language.ts';
-import { textsFor } from '../../../../i18n/texts.ts';
+import de from '#content/i18n/picture-output.de.json' with { type: 'json' };
+import en from '#content/i18n/picture-output.en.json' with { type: 'json' };
+import type { Lang } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 import type { AskedCase, Family } from '../family.ts';
 
 export const outputTexts = (lang: Lang) => textsFor(lang, { de, en });

@@ -3,11 +3,11 @@
  * parameters of one question, `ask` words it, and `twin` builds a follow-up in which one change alters the answer.
  */
 import * as z from 'zod/mini';
-import de from '../../../../../content/i18n/picture-pool.de.json' with { type: 'json' };
-import en from '../../../../../content/i18n/picture-pool.en.json' with { type: 'json' };
-import type { Lang } from '../../../../i18n/language.ts';
-import { formatList } from '../../../../i18n/list.ts';
-import { textsFor } from '../../../../i18n/texts.ts';
+import de from '#content/i18n/picture-pool.de.json' with { type: 'json' };
+import en from '#content/i18n/picture-pool.en.json' with { type: 'json' };
+import type { Lang } from '#i18n/language.ts';
+import { formatList } from '#i18n/list.ts';
+import { textsFor } from '#i18n/texts.ts';
 import { type AskedCase, type CaseSource, type Family, NONE, type Random } from '../family.ts';
 import { isHelper, isUsualWidth, parityOf, toleranceOf, VDEV_KINDS } from '../vdev-kinds.ts';
 

@@ -6,9 +6,9 @@
 import * as z from 'zod/mini';
 import de from '#content/i18n/picture-quorum.de.json' with { type: 'json' };
 import en from '#content/i18n/picture-quorum.en.json' with { type: 'json' };
-import type { Lang } from '../../../../i18n/language.ts';
-import { formatList } from '../../../../i18n/list.ts';
-import { textsFor } from '../../../../i18n/texts.ts';
+import type { Lang } from '#i18n/language.ts';
+import { formatList } from '#i18n/list.ts';
+import { textsFor } from '#i18n/texts.ts';
 import {
   contenders,
   hasDeviceVote,

@@ -4,11 +4,11 @@
  * and `twin` builds a follow-up in which one more or one fewer deletion alters the answer.
  */
 import * as z from 'zod/mini';
-import de from '../../../../../content/i18n/picture-snapshots.de.json' with { type: 'json' };
-import en from '../../../../../content/i18n/picture-snapshots.en.json' with { type: 'json' };
-import type { Lang } from '../../../../i18n/language.ts';
-import { formatList } from '../../../../i18n/list.ts';
-import { textsFor } from '../../../../i18n/texts.ts';
+import de from '#content/i18n/picture-snapshots.de.json' with { type: 'json' };
+import en from '#content/i18n/picture-snapshots.en.json' with { type: 'json' };
+import type { Lang } from '#i18n/language.ts';
+import { formatList } from '#i18n/list.ts';
+import { textsFor } from '#i18n/texts.ts';
 import { type AskedCase, type CaseSource, type Family, NONE } from '../family.ts';
 
 export const snapshotsTexts = (lang: Lang) => textsFor(lang, { de, en });

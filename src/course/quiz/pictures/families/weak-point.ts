@@ -7,8 +7,8 @@
 import * as z from 'zod/mini';
 import de from '#content/i18n/picture-weak-point.de.json' with { type: 'json' };
 import en from '#content/i18n/picture-weak-point.en.json' with { type: 'json' };
-import type { Lang } from '../../../../i18n/language.ts';
-import { textsFor } from '../../../../i18n/texts.ts';
+import type { Lang } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 import {
   contenders,
   deciderOf,

@@ -13,7 +13,7 @@ import {
   type Row,
   rightRow,
   savingOf,
-} from '../../../../course/quiz/pictures/families/availability.ts';
+} from '#course/quiz/pictures/families/availability.ts';
 import { At } from '../../../ui/drawings/cast/At.tsx';
 import { mix } from '../../../ui/drawings/cast/geometry.ts';
 import { Label } from '../../../ui/drawings/cast/Label.tsx';

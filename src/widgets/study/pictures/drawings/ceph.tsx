@@ -9,7 +9,7 @@ import {
   cephTexts,
   failuresOf,
   wordingOf,
-} from '../../../../course/quiz/pictures/families/ceph.ts';
+} from '#course/quiz/pictures/families/ceph.ts';
 import { At } from '../../../ui/drawings/cast/At.tsx';
 import { Block } from '../../../ui/drawings/cast/Block.tsx';
 import { Disk } from '../../../ui/drawings/cast/Disk.tsx';

@@ -4,7 +4,7 @@ import {
   dataLoss,
   dataLossTexts,
   timelineOf,
-} from '../../../../course/quiz/pictures/families/data-loss.ts';
+} from '#course/quiz/pictures/families/data-loss.ts';
 import { At } from '../../../ui/drawings/cast/At.tsx';
 import { Order } from '../../../ui/drawings/cast/Disk.tsx';
 import { mix } from '../../../ui/drawings/cast/geometry.ts';

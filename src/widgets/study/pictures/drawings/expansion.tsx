@@ -5,7 +5,7 @@ import {
   expansionTexts,
   placesOf,
   poolTb,
-} from '../../../../course/quiz/pictures/families/expansion.ts';
+} from '#course/quiz/pictures/families/expansion.ts';
 import { Disk } from '../../../ui/drawings/cast/Disk.tsx';
 import { type Box, between, type Point } from '../../../ui/drawings/cast/geometry.ts';
 import { Label } from '../../../ui/drawings/cast/Label.tsx';

@@ -7,7 +7,7 @@ import {
   hostOf,
   nodeIds,
   tallyOf,
-} from '../../../../course/quiz/pictures/cluster-fate.ts';
+} from '#course/quiz/pictures/cluster-fate.ts';
 import {
   type Failover,
   failover,
@@ -15,7 +15,7 @@ import {
   optionId,
   priorityOf,
   situationOf,
-} from '../../../../course/quiz/pictures/families/failover.ts';
+} from '#course/quiz/pictures/families/failover.ts';
 import { Heartbeats, LanPath } from '../../../ui/drawings/cast/Cable.tsx';
 import { Customers } from '../../../ui/drawings/cast/Customer.tsx';
 import { type Box, between } from '../../../ui/drawings/cast/geometry.ts';

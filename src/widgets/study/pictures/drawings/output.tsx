@@ -8,8 +8,8 @@ import {
   outputTexts,
   tappableLines,
   votesOf,
-} from '../../../../course/quiz/pictures/families/output.ts';
-import { noBreakSpace } from '../../../../i18n/language.ts';
+} from '#course/quiz/pictures/families/output.ts';
+import { noBreakSpace } from '#i18n/language.ts';
 import { At } from '../../../ui/drawings/cast/At.tsx';
 import { type Box, mix } from '../../../ui/drawings/cast/geometry.ts';
 import { Label, ToneSign } from '../../../ui/drawings/cast/Label.tsx';

@@ -8,8 +8,8 @@ import {
   troublesOf,
   type Vdev,
   vdevsOf,
-} from '../../../../course/quiz/pictures/families/pool.ts';
-import { isHelper } from '../../../../course/quiz/pictures/vdev-kinds.ts';
+} from '#course/quiz/pictures/families/pool.ts';
+import { isHelper } from '#course/quiz/pictures/vdev-kinds.ts';
 import { Badge, Label, LINE_HEIGHT } from '../../../ui/drawings/cast/Label.tsx';
 import { eased } from '../../../ui/live-figure/time.ts';
 import { DRAWING_WIDTH, type Drawing, type DrawingInput, EVENT_S, type FamilyDrawing } from '../drawing.ts';

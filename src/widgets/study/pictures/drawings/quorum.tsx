@@ -1,17 +1,7 @@
 /** Draws the quorum quiz question. After the answer, the marked cables break and each node collects the votes it sees. */
 import type { ComponentChildren } from 'preact';
-import {
-  hasDeviceVote,
-  hasQuorum,
-  nodeName,
-  tallyOf,
-} from '../../../../course/quiz/pictures/cluster-fate.ts';
-import {
-  networkOf,
-  type Quorum,
-  quorum,
-  quorumTexts,
-} from '../../../../course/quiz/pictures/families/quorum.ts';
+import { hasDeviceVote, hasQuorum, nodeName, tallyOf } from '#course/quiz/pictures/cluster-fate.ts';
+import { networkOf, type Quorum, quorum, quorumTexts } from '#course/quiz/pictures/families/quorum.ts';
 import { LanPath } from '../../../ui/drawings/cast/Cable.tsx';
 import { type Box, between, type Point } from '../../../ui/drawings/cast/geometry.ts';
 import { Label } from '../../../ui/drawings/cast/Label.tsx';

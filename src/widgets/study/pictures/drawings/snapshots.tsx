@@ -6,7 +6,7 @@ import {
   snapshots,
   snapshotsOf,
   snapshotsTexts,
-} from '../../../../course/quiz/pictures/families/snapshots.ts';
+} from '#course/quiz/pictures/families/snapshots.ts';
 import { Block } from '../../../ui/drawings/cast/Block.tsx';
 import type { Box } from '../../../ui/drawings/cast/geometry.ts';
 import { Label, ToneSign } from '../../../ui/drawings/cast/Label.tsx';

@@ -3,7 +3,7 @@
  * After the answer, the weak point fails, or the learner's choice if there is none. `3 - node` is the other node.
  */
 import type { ComponentChildren } from 'preact';
-import { fateOf, hostOf, tallyOf } from '../../../../course/quiz/pictures/cluster-fate.ts';
+import { fateOf, hostOf, tallyOf } from '#course/quiz/pictures/cluster-fate.ts';
 import {
   losesDisk,
   type Part,
@@ -12,7 +12,7 @@ import {
   weakPoint,
   weakPointOf,
   weakPointTexts,
-} from '../../../../course/quiz/pictures/families/weak-point.ts';
+} from '#course/quiz/pictures/families/weak-point.ts';
 import { Block } from '../../../ui/drawings/cast/Block.tsx';
 import { Cable, LanPath } from '../../../ui/drawings/cast/Cable.tsx';
 import { Customers } from '../../../ui/drawings/cast/Customer.tsx';

@@ -1,11 +1,6 @@
 /** Draws a node with the example VM ("the shop") or its replica during a quiz question's fault animation. */
 import type { ComponentChildren } from 'preact';
-import {
-  fateOf,
-  hasQuorum,
-  nodeName,
-  type Situation,
-} from '../../../../course/quiz/pictures/cluster-fate.ts';
+import { fateOf, hasQuorum, nodeName, type Situation } from '#course/quiz/pictures/cluster-fate.ts';
 import type { Box } from '../../../ui/drawings/cast/geometry.ts';
 import { Server, type ServerState } from '../../../ui/drawings/cast/Server.tsx';
 import { EmptyLot, Shop } from '../../../ui/drawings/cast/Shop.tsx';

@@ -8,13 +8,13 @@ import {
   gibOf,
   nodesOf,
   votesOf,
-} from '../../../../course/quiz/pictures/families/guest-cluster.ts';
+} from '#course/quiz/pictures/families/guest-cluster.ts';
 import {
   type GuestRules,
   guestFamily,
   guestTexts,
   showsVotes,
-} from '../../../../course/quiz/pictures/families/guest-family.ts';
+} from '#course/quiz/pictures/families/guest-family.ts';
 import { At } from '../../../ui/drawings/cast/At.tsx';
 import { Block, type BlockState } from '../../../ui/drawings/cast/Block.tsx';
 import { type Box, between, type Point } from '../../../ui/drawings/cast/geometry.ts';

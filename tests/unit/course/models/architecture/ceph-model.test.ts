@@ -5,18 +5,13 @@ import {
   GRACE_SECONDS,
   groupOfObject,
   OUT_SECONDS,
-} from '../../../../../src/course/models/architecture/ceph-model.ts';
-import { groupStates, ioState } from '../../../../../src/simulator/ceph/groups.ts';
-import type { CephCluster } from '../../../../../src/simulator/ceph/types.ts';
-import { clusterSubsystems } from '../../../../../src/simulator/cluster.ts';
-import { createEngine } from '../../../../../src/simulator/kernel/engine.ts';
-import { presets } from '../../../../../src/simulator/scenarios/presets.ts';
-import {
-  EXAMPLES,
-  OBJECT_COUNT,
-  stateOf,
-  withEvent,
-} from '../../../../../src/widgets/explorables/cluster/ceph/settings.ts';
+} from '#course/models/architecture/ceph-model.ts';
+import { groupStates, ioState } from '#simulator/ceph/groups.ts';
+import type { CephCluster } from '#simulator/ceph/types.ts';
+import { clusterSubsystems } from '#simulator/cluster.ts';
+import { createEngine } from '#simulator/kernel/engine.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
+import { EXAMPLES, OBJECT_COUNT, stateOf, withEvent } from '#widgets/explorables/cluster/ceph/settings.ts';
 import { bootedWorld } from '../../../support/booted-world.ts';
 
 /** Plays the events on the full simulator. A host that has just failed gets less than the grace period. */

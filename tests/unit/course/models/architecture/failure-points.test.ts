@@ -1,12 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { outcomeOf, singlePointsOf } from '../../../../../src/course/models/architecture/failure-points.ts';
-import { STACKS, traceFault } from '../../../../../src/course/models/architecture/storage-layers.ts';
-import { runTimeline } from '../../../../../src/course/three-architectures/run.ts';
-import { faultPresets } from '../../../../../src/course/three-architectures/timeline.ts';
-import {
-  EXAMPLES,
-  withPartToggled,
-} from '../../../../../src/widgets/explorables/availability/failure-points/settings.ts';
+import { outcomeOf, singlePointsOf } from '#course/models/architecture/failure-points.ts';
+import { STACKS, traceFault } from '#course/models/architecture/storage-layers.ts';
+import { runTimeline } from '#course/three-architectures/run.ts';
+import { faultPresets } from '#course/three-architectures/timeline.ts';
+import { EXAMPLES, withPartToggled } from '#widgets/explorables/availability/failure-points/settings.ts';
 
 const dual = EXAMPLES['dual-node'];
 const doubled = { hasSecondSwitch: true, hasSecondUps: true };

@@ -1,13 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { layoutsOf, withDisks } from '../../../../../src/course/models/capacity-calculator/layouts.ts';
-import { presetDesigns } from '../../../../../src/course/models/capacity-calculator/presets.ts';
-import {
-  followRecommendation,
-  recommend,
-} from '../../../../../src/course/models/capacity-calculator/recommendation.ts';
-import { poolSpeed } from '../../../../../src/course/models/capacity-calculator/speed.ts';
-import type { BlockSizeKind, Design } from '../../../../../src/course/models/pool-setup/design.ts';
-import { describeVdevs } from '../../../../../src/widgets/explorables/zfs/capacity-calculator/summary.ts';
+import { layoutsOf, withDisks } from '#course/models/capacity-calculator/layouts.ts';
+import { presetDesigns } from '#course/models/capacity-calculator/presets.ts';
+import { followRecommendation, recommend } from '#course/models/capacity-calculator/recommendation.ts';
+import { poolSpeed } from '#course/models/capacity-calculator/speed.ts';
+import type { BlockSizeKind, Design } from '#course/models/pool-setup/design.ts';
+import { describeVdevs } from '#widgets/explorables/zfs/capacity-calculator/summary.ts';
 
 const equal = (count: number): number[] => Array(count).fill(4);
 const designOf = (owner: BlockSizeKind, terabytes: number[]): Design =>

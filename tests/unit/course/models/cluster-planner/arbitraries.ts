@@ -1,14 +1,7 @@
 /** Random workloads, limits and assumptions, over everything that the planner's fields accept. */
 import * as fc from 'fast-check';
-import {
-  ASSUMPTIONS,
-  LARGEST_WORKLOAD,
-  type Needs,
-} from '../../../../../src/course/models/cluster-planner/needs.ts';
-import {
-  ASSUMED,
-  LIMITS,
-} from '../../../../../src/widgets/explorables/availability/cluster-planner/settings.ts';
+import { ASSUMPTIONS, LARGEST_WORKLOAD, type Needs } from '#course/models/cluster-planner/needs.ts';
+import { ASSUMED, LIMITS } from '#widgets/explorables/availability/cluster-planner/settings.ts';
 
 /** Every order of magnitude is as likely as any other. */
 const upTo = (min: number, max: number) =>

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Needs } from '../../../../../src/course/models/cluster-planner/needs.ts';
-import { excessOf, planCluster } from '../../../../../src/course/models/cluster-planner/plan.ts';
+import type { Needs } from '#course/models/cluster-planner/needs.ts';
+import { excessOf, planCluster } from '#course/models/cluster-planner/plan.ts';
 import { anyNeeds, limits, needsOf } from './arbitraries.ts';
 
 const sum = (values: readonly number[]) => values.reduce((all, value) => all + value, 0);

@@ -1,14 +1,11 @@
 /** Reads the proposal's own sentences as a buyer would, and checks its times and limits against the parts that they list. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { plannedDataTb } from '../../../../../src/course/models/cluster-planner/needs.ts';
-import { planCluster } from '../../../../../src/course/models/cluster-planner/plan.ts';
-import {
-  optionFigures,
-  purchaseFigures,
-} from '../../../../../src/widgets/explorables/availability/cluster-planner/figures.ts';
-import { plannerTexts } from '../../../../../src/widgets/explorables/availability/cluster-planner/texts.ts';
-import { answerOf } from '../../../../../src/widgets/explorables/availability/cluster-planner/verdict.ts';
+import { plannedDataTb } from '#course/models/cluster-planner/needs.ts';
+import { planCluster } from '#course/models/cluster-planner/plan.ts';
+import { optionFigures, purchaseFigures } from '#widgets/explorables/availability/cluster-planner/figures.ts';
+import { plannerTexts } from '#widgets/explorables/availability/cluster-planner/texts.ts';
+import { answerOf } from '#widgets/explorables/availability/cluster-planner/verdict.ts';
 import { anyNeeds } from './arbitraries.ts';
 
 const RUNS = { numRuns: 400 };

@@ -1,20 +1,12 @@
 /** Builds what the planner lists in the simulator, fills it, and destroys a server. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  type Needs,
-  plannedDataTb,
-  plusPercent,
-} from '../../../../../src/course/models/cluster-planner/needs.ts';
-import { type Option, planCluster } from '../../../../../src/course/models/cluster-planner/plan.ts';
-import { begin } from '../../../../../src/course/quiz/templates/play.ts';
-import { CLUSTERS } from '../../../../../src/course/three-architectures/clusters.ts';
-import { usedBytesByOsd } from '../../../../../src/simulator/ceph/space.ts';
-import {
-  clientView,
-  downtimeMs,
-  missingRecords,
-} from '../../../../../src/simulator/experiments/client-view.ts';
+import { type Needs, plannedDataTb, plusPercent } from '#course/models/cluster-planner/needs.ts';
+import { type Option, planCluster } from '#course/models/cluster-planner/plan.ts';
+import { begin } from '#course/quiz/templates/play.ts';
+import { CLUSTERS } from '#course/three-architectures/clusters.ts';
+import { usedBytesByOsd } from '#simulator/ceph/space.ts';
+import { clientView, downtimeMs, missingRecords } from '#simulator/experiments/client-view.ts';
 import { needsOf, workloads } from './arbitraries.ts';
 
 const GIB = 2 ** 30;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { FAILOVER_SECONDS } from '../../../../../src/course/models/cluster/failover-seconds.ts';
-import { startSeconds } from '../../../../../src/site/figures/worked/failover-plan.ts';
+import { FAILOVER_SECONDS } from '#course/models/cluster/failover-seconds.ts';
+import { startSeconds } from '#site/figures/worked/failover-plan.ts';
 import { failoverRuns, medianS } from '../../../support/failover-runs.ts';
 
 const STEP = 10;

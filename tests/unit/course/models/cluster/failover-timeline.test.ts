@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { failoverTimes } from '../../../../../src/course/models/cluster/failover-timeline.ts';
-import { clusterSubsystems } from '../../../../../src/simulator/cluster.ts';
-import { masterOf } from '../../../../../src/simulator/experiments/failover.ts';
-import { createEngine } from '../../../../../src/simulator/kernel/engine.ts';
-import { createWorld } from '../../../../../src/simulator/scenario.ts';
-import { presets } from '../../../../../src/simulator/scenarios/presets.ts';
-import { HA_TIMEOUTS, startSeconds } from '../../../../../src/site/figures/worked/failover-plan.ts';
+import { failoverTimes } from '#course/models/cluster/failover-timeline.ts';
+import { clusterSubsystems } from '#simulator/cluster.ts';
+import { masterOf } from '#simulator/experiments/failover.ts';
+import { createEngine } from '#simulator/kernel/engine.ts';
+import { createWorld } from '#simulator/scenario.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
+import { HA_TIMEOUTS, startSeconds } from '#site/figures/worked/failover-plan.ts';
 
 /** Fails the node of an HA guest in the full simulator, and reads the times from the events. */
 function fullRun(node: string, seed: number, atMs: number, isIsolated: boolean) {

@@ -1,11 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  ALLOWED_PAUSE_S,
-  copyLimitS,
-  gibPerSecond,
-  preCopy,
-} from '../../../../../src/course/models/cluster/precopy.ts';
+import { ALLOWED_PAUSE_S, copyLimitS, gibPerSecond, preCopy } from '#course/models/cluster/precopy.ts';
 
 /** A guest whose dirty rate is below the network's bandwidth. */
 const converging = fc

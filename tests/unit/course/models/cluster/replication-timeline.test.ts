@@ -1,10 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  lossAt,
-  replicaAge,
-  replicationRuns,
-} from '../../../../../src/course/models/cluster/replication-timeline.ts';
-import { localJobs } from '../../../../../src/simulator/replication/due.ts';
+import { lossAt, replicaAge, replicationRuns } from '#course/models/cluster/replication-timeline.ts';
+import { localJobs } from '#simulator/replication/due.ts';
 import { startPair, type, wait } from '../../../simulator/guests-on-zfs.ts';
 
 const HOUR_S = 3600;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isBootPool } from '../../../../../src/course/models/expand-pool/boot-pool.ts';
+import { isBootPool } from '#course/models/expand-pool/boot-pool.ts';
 
 const UUID = '7c1e52aa-90b4-4d2f-8a61-3f5d0c9e7b10';
 const mayBoot = (pool, disk) => isBootPool({ pool, disks: [disk], vdevs: [] }, [0]);

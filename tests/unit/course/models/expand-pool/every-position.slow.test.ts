@@ -1,10 +1,10 @@
 /** Visits every position of every level of the expansion game. */
 import { describe, expect, it } from 'vitest';
-import { applyMove } from '../../../../../src/course/models/expand-pool/apply.ts';
-import { type Game, positionOf } from '../../../../../src/course/models/expand-pool/game.ts';
-import { initialPool, LEVEL_IDS, LEVELS } from '../../../../../src/course/models/expand-pool/levels.ts';
-import { formatMove } from '../../../../../src/course/models/expand-pool/move.ts';
-import { stateKey } from '../../../../../src/simulator/zfs/planner/state.ts';
+import { applyMove } from '#course/models/expand-pool/apply.ts';
+import { type Game, positionOf } from '#course/models/expand-pool/game.ts';
+import { initialPool, LEVEL_IDS, LEVELS } from '#course/models/expand-pool/levels.ts';
+import { formatMove } from '#course/models/expand-pool/move.ts';
+import { stateKey } from '#simulator/zfs/planner/state.ts';
 import { gameCodec } from '../../../widgets/explorables/zfs/expand-pool/opened-tool.ts';
 import { possibleMoves } from './moves.ts';
 

@@ -1,12 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { type Game, positionOf, withSetup } from '../../../../../src/course/models/expand-pool/game.ts';
-import { requirementsOf } from '../../../../../src/course/models/expand-pool/goal.ts';
-import { LEVEL_IDS, LEVELS, type LevelId } from '../../../../../src/course/models/expand-pool/levels.ts';
-import {
-  gameViewOf,
-  initialInput,
-} from '../../../../../src/widgets/explorables/zfs/expand-pool/game-view.ts';
-import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expand-pool/groups.ts';
+import { type Game, positionOf, withSetup } from '#course/models/expand-pool/game.ts';
+import { requirementsOf } from '#course/models/expand-pool/goal.ts';
+import { LEVEL_IDS, LEVELS, type LevelId } from '#course/models/expand-pool/levels.ts';
+import { gameViewOf, initialInput } from '#widgets/explorables/zfs/expand-pool/game-view.ts';
+import { groupsOf } from '#widgets/explorables/zfs/expand-pool/groups.ts';
 import { feedbackOn, gameCodec } from '../../../widgets/explorables/zfs/expand-pool/opened-tool.ts';
 
 const codec = gameCodec('game', 'protect');

@@ -1,6 +1,6 @@
-import { type Move, VDEV_TYPES } from '../../../../../src/course/models/expand-pool/move.ts';
-import { vdevName } from '../../../../../src/simulator/zfs/planner/format.ts';
-import { onePerSize, type PlanState } from '../../../../../src/simulator/zfs/planner/state.ts';
+import { type Move, VDEV_TYPES } from '#course/models/expand-pool/move.ts';
+import { vdevName } from '#simulator/zfs/planner/format.ts';
+import { onePerSize, type PlanState } from '#simulator/zfs/planner/state.ts';
 
 /**
  * Lists the moves that a player can enter in the pool expansion game, including those that zpool refuses. Of equally

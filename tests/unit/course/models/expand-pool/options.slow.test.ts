@@ -1,21 +1,21 @@
 /** Types each kind of way and wish that the pool tool lists into the simulated shell, for random pools on both versions. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { usableBytes } from '../../../../../src/course/models/expand-pool/capacity.ts';
-import { stepsOf } from '../../../../../src/course/models/expand-pool/commands.ts';
-import { poolSurvival, worstDisks } from '../../../../../src/course/models/expand-pool/failure.ts';
-import { type Game, replayGame } from '../../../../../src/course/models/expand-pool/game.ts';
-import { formatMove } from '../../../../../src/course/models/expand-pool/move.ts';
-import { expansionOptionsOf, OPTION_KINDS } from '../../../../../src/course/models/expand-pool/options.ts';
-import { otherChangesOf } from '../../../../../src/course/models/expand-pool/other-changes.ts';
-import { planScript } from '../../../../../src/course/models/expand-pool/plan-script.ts';
-import { isWidened } from '../../../../../src/course/models/expand-pool/pool.ts';
-import { wayBack } from '../../../../../src/course/models/expand-pool/reversal.ts';
-import { diskCatalogue } from '../../../../../src/course/models/pool-setup/design.ts';
-import { fromRows, type VdevRow } from '../../../../../src/course/models/pool-setup/rows.ts';
-import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
-import { listedBytes } from '../../../../../src/simulator/zfs/planner/space.ts';
-import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/expand-pool/Details.tsx';
+import { usableBytes } from '#course/models/expand-pool/capacity.ts';
+import { stepsOf } from '#course/models/expand-pool/commands.ts';
+import { poolSurvival, worstDisks } from '#course/models/expand-pool/failure.ts';
+import { type Game, replayGame } from '#course/models/expand-pool/game.ts';
+import { formatMove } from '#course/models/expand-pool/move.ts';
+import { expansionOptionsOf, OPTION_KINDS } from '#course/models/expand-pool/options.ts';
+import { otherChangesOf } from '#course/models/expand-pool/other-changes.ts';
+import { planScript } from '#course/models/expand-pool/plan-script.ts';
+import { isWidened } from '#course/models/expand-pool/pool.ts';
+import { wayBack } from '#course/models/expand-pool/reversal.ts';
+import { diskCatalogue } from '#course/models/pool-setup/design.ts';
+import { fromRows, type VdevRow } from '#course/models/pool-setup/rows.ts';
+import { zfsSandboxName } from '#simulator/scenarios/zfs-sandbox-name.ts';
+import { listedBytes } from '#simulator/zfs/planner/space.ts';
+import { sandboxStart } from '#widgets/explorables/zfs/expand-pool/Details.tsx';
 import { Console } from '../../../shell/programs/system/console.ts';
 import { quota } from '../../../support/quota.ts';
 

@@ -1,19 +1,16 @@
 import { expect, it } from 'vitest';
-import { largerSize } from '../../../../../src/course/models/expand-pool/disk-sizes.ts';
-import { formatMove } from '../../../../../src/course/models/expand-pool/move.ts';
-import {
-  expansionOptionOf,
-  expansionOptionsOf,
-} from '../../../../../src/course/models/expand-pool/options.ts';
-import { otherChangesOf } from '../../../../../src/course/models/expand-pool/other-changes.ts';
+import { largerSize } from '#course/models/expand-pool/disk-sizes.ts';
+import { formatMove } from '#course/models/expand-pool/move.ts';
+import { expansionOptionOf, expansionOptionsOf } from '#course/models/expand-pool/options.ts';
+import { otherChangesOf } from '#course/models/expand-pool/other-changes.ts';
 import {
   countsOf,
   disksOfSimple,
   SIMPLE_KINDS,
   simplePoolOf,
-} from '../../../../../src/course/models/expand-pool/simple-pool.ts';
-import { sizeProblem } from '../../../../../src/course/models/pool-setup/handover.ts';
-import { readRack, readVdevs } from '../../../../../src/course/models/pool-setup/notation.ts';
+} from '#course/models/expand-pool/simple-pool.ts';
+import { sizeProblem } from '#course/models/pool-setup/handover.ts';
+import { readRack, readVdevs } from '#course/models/pool-setup/notation.ts';
 
 function gameOf(disks: string, vdevs: string, others = {}) {
   const rack = readRack(disks);

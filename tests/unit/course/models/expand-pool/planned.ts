@@ -1,11 +1,8 @@
 /** Asks "Plan any layout" as the pool tool does. */
-import { runSync } from '../../../../../src/course/base/task.ts';
-import type { Change, Plan } from '../../../../../src/course/models/expand-pool/change.ts';
-import { planLayout, type TargetProblem } from '../../../../../src/course/models/expand-pool/plan.ts';
-import {
-  gameOfRequest,
-  type PlanRequest,
-} from '../../../../../src/course/models/expand-pool/plan-request.ts';
+import { runSync } from '#course/base/task.ts';
+import type { Change, Plan } from '#course/models/expand-pool/change.ts';
+import { planLayout, type TargetProblem } from '#course/models/expand-pool/plan.ts';
+import { gameOfRequest, type PlanRequest } from '#course/models/expand-pool/plan-request.ts';
 
 export type Planned = Change & Plan;
 

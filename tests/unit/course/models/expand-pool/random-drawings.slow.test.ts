@@ -1,14 +1,14 @@
 /** Checks the drawing of the expansion game after random moves. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { contentsOf } from '../../../../../src/course/models/expand-pool/contents.ts';
-import { isVdevLost, poolSurvival } from '../../../../../src/course/models/expand-pool/failure.ts';
-import { replayGame } from '../../../../../src/course/models/expand-pool/game.ts';
-import { allDisks, isWidened } from '../../../../../src/course/models/expand-pool/pool.ts';
-import { lostBlocks } from '../../../../../src/course/models/pool-setup/blocks.ts';
-import { isData } from '../../../../../src/course/models/pool-setup/purpose.ts';
-import { factsOf } from '../../../../../src/widgets/explorables/zfs/expand-pool/facts.ts';
-import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expand-pool/groups.ts';
+import { contentsOf } from '#course/models/expand-pool/contents.ts';
+import { isVdevLost, poolSurvival } from '#course/models/expand-pool/failure.ts';
+import { replayGame } from '#course/models/expand-pool/game.ts';
+import { allDisks, isWidened } from '#course/models/expand-pool/pool.ts';
+import { lostBlocks } from '#course/models/pool-setup/blocks.ts';
+import { isData } from '#course/models/pool-setup/purpose.ts';
+import { factsOf } from '#widgets/explorables/zfs/expand-pool/facts.ts';
+import { groupsOf } from '#widgets/explorables/zfs/expand-pool/groups.ts';
 import { testSeed } from '../../../../seed.ts';
 import { feedbackOn } from '../../../widgets/explorables/zfs/expand-pool/opened-tool.ts';
 import { games, gestures, playGestures } from './random-play.ts';

@@ -1,10 +1,10 @@
 /** Generators of random pools, and of random clicks and drags in the expansion game's drawing. */
 import * as fc from 'fast-check';
-import { type Game, replayGame } from '../../../../../src/course/models/expand-pool/game.ts';
-import { LEVEL_IDS } from '../../../../../src/course/models/expand-pool/levels.ts';
-import { LAYOUTS, VDEV_TYPES } from '../../../../../src/course/models/expand-pool/move.ts';
-import { diskCatalogue } from '../../../../../src/course/models/pool-setup/design.ts';
-import { purposes } from '../../../../../src/course/models/pool-setup/purpose.ts';
+import { type Game, replayGame } from '#course/models/expand-pool/game.ts';
+import { LEVEL_IDS } from '#course/models/expand-pool/levels.ts';
+import { LAYOUTS, VDEV_TYPES } from '#course/models/expand-pool/move.ts';
+import { diskCatalogue } from '#course/models/pool-setup/design.ts';
+import { purposes } from '#course/models/pool-setup/purpose.ts';
 import {
   drop,
   EMPTY_DRAFT,
@@ -13,9 +13,9 @@ import {
   OUTSIDE,
   pick,
   suggestType,
-} from '../../../../../src/widgets/explorables/zfs/expand-pool/draft.ts';
-import { gameViewOf } from '../../../../../src/widgets/explorables/zfs/expand-pool/game-view.ts';
-import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expand-pool/groups.ts';
+} from '#widgets/explorables/zfs/expand-pool/draft.ts';
+import { gameViewOf } from '#widgets/explorables/zfs/expand-pool/game-view.ts';
+import { groupsOf } from '#widgets/explorables/zfs/expand-pool/groups.ts';
 
 /** A random disk size. 4e12 is included because it is slightly less than the catalogue's 4 TB. */
 const size = fc.constantFrom(...Object.values(diskCatalogue), 4e12, 240e9, 18e12);

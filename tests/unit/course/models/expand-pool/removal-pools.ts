@@ -1,12 +1,9 @@
 /** Random pools that their OpenZFS version can have, with all roles and mixed sector sizes. */
 import * as fc from 'fast-check';
-import { obstructionOf } from '../../../../../src/course/models/expand-pool/options.ts';
-import { versions } from '../../../../../src/course/models/pool-setup/design.ts';
-import { MAX_USED } from '../../../../../src/course/models/pool-setup/rows.ts';
-import {
-  REMOVALS,
-  removalCodec,
-} from '../../../../../src/widgets/explorables/zfs/expand-pool/removal-link.ts';
+import { obstructionOf } from '#course/models/expand-pool/options.ts';
+import { versions } from '#course/models/pool-setup/design.ts';
+import { MAX_USED } from '#course/models/pool-setup/rows.ts';
+import { REMOVALS, removalCodec } from '#widgets/explorables/zfs/expand-pool/removal-link.ts';
 
 const PLAIN = [
   ['stripe', 1],

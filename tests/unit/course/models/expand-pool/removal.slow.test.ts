@@ -1,11 +1,11 @@
 /** The pool tool has its own rules for `zpool remove`. They must answer as the simulated shell does. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { applyMove, TROUBLES } from '../../../../../src/course/models/expand-pool/apply.ts';
-import { type Game, replayGame } from '../../../../../src/course/models/expand-pool/game.ts';
-import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
-import { vdevName } from '../../../../../src/simulator/zfs/planner/format.ts';
-import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/expand-pool/Details.tsx';
+import { applyMove, TROUBLES } from '#course/models/expand-pool/apply.ts';
+import { type Game, replayGame } from '#course/models/expand-pool/game.ts';
+import { zfsSandboxName } from '#simulator/scenarios/zfs-sandbox-name.ts';
+import { vdevName } from '#simulator/zfs/planner/format.ts';
+import { sandboxStart } from '#widgets/explorables/zfs/expand-pool/Details.tsx';
 import { testSeed } from '../../../../seed.ts';
 import { Console } from '../../../shell/programs/system/console.ts';
 import { removalPools } from './removal-pools.ts';

@@ -1,31 +1,25 @@
 /** Random gestures in the widget must do what their commands do in the simulated shell. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { applyMove } from '../../../../../src/course/models/expand-pool/apply.ts';
-import { usableBytes } from '../../../../../src/course/models/expand-pool/capacity.ts';
-import { stepsOf } from '../../../../../src/course/models/expand-pool/commands.ts';
-import { fatalLoss } from '../../../../../src/course/models/expand-pool/failure.ts';
-import { type Game, replayGame } from '../../../../../src/course/models/expand-pool/game.ts';
-import { LEVEL_IDS, POOL } from '../../../../../src/course/models/expand-pool/levels.ts';
-import { formatMove, parseMove } from '../../../../../src/course/models/expand-pool/move.ts';
-import { EXAMPLE } from '../../../../../src/course/models/expand-pool/own-pool.ts';
-import { planScript } from '../../../../../src/course/models/expand-pool/plan-script.ts';
-import {
-  allDisks,
-  byName,
-  isWidened,
-  type Pool,
-  vdevOfDisk,
-} from '../../../../../src/course/models/expand-pool/pool.ts';
-import { takeoversOf } from '../../../../../src/course/models/expand-pool/spares.ts';
-import { isAuxiliary, purposeOf } from '../../../../../src/course/models/pool-setup/purpose.ts';
-import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
-import { vdevName as plannedName } from '../../../../../src/simulator/zfs/planner/format.ts';
-import { listedBytes, rewrittenBytes } from '../../../../../src/simulator/zfs/planner/space.ts';
-import { poolByName } from '../../../../../src/simulator/zfs/pool-state.ts';
-import { pathName, vdevName } from '../../../../../src/simulator/zfs/vdev/names.ts';
-import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
-import { poolSetupCommands } from '../../../../../src/widgets/workbench/terminal/pool-commands.ts';
+import { applyMove } from '#course/models/expand-pool/apply.ts';
+import { usableBytes } from '#course/models/expand-pool/capacity.ts';
+import { stepsOf } from '#course/models/expand-pool/commands.ts';
+import { fatalLoss } from '#course/models/expand-pool/failure.ts';
+import { type Game, replayGame } from '#course/models/expand-pool/game.ts';
+import { LEVEL_IDS, POOL } from '#course/models/expand-pool/levels.ts';
+import { formatMove, parseMove } from '#course/models/expand-pool/move.ts';
+import { EXAMPLE } from '#course/models/expand-pool/own-pool.ts';
+import { planScript } from '#course/models/expand-pool/plan-script.ts';
+import { allDisks, byName, isWidened, type Pool, vdevOfDisk } from '#course/models/expand-pool/pool.ts';
+import { takeoversOf } from '#course/models/expand-pool/spares.ts';
+import { isAuxiliary, purposeOf } from '#course/models/pool-setup/purpose.ts';
+import { zfsSandboxName } from '#simulator/scenarios/zfs-sandbox-name.ts';
+import { vdevName as plannedName } from '#simulator/zfs/planner/format.ts';
+import { listedBytes, rewrittenBytes } from '#simulator/zfs/planner/space.ts';
+import { poolByName } from '#simulator/zfs/pool-state.ts';
+import { pathName, vdevName } from '#simulator/zfs/vdev/names.ts';
+import { leavesOf, liveTopLevels } from '#simulator/zfs/vdev/tree.ts';
+import { poolSetupCommands } from '#widgets/workbench/terminal/pool-commands.ts';
 import { testSeed } from '../../../../seed.ts';
 import { Console } from '../../../shell/programs/system/console.ts';
 import { quota } from '../../../support/quota.ts';

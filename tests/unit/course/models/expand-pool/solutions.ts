@@ -1,11 +1,11 @@
 /** The games whose commands the pool tool recommends: each way for its example pool, and the solution of each puzzle. */
-import { stepsOf } from '../../../../../src/course/models/expand-pool/commands.ts';
-import { type Game, replayGame } from '../../../../../src/course/models/expand-pool/game.ts';
-import { initialPool, LEVEL_IDS, LEVELS, POOL } from '../../../../../src/course/models/expand-pool/levels.ts';
-import { expansionOptionOf } from '../../../../../src/course/models/expand-pool/options.ts';
-import { EXAMPLE } from '../../../../../src/course/models/expand-pool/own-pool.ts';
-import { planScript } from '../../../../../src/course/models/expand-pool/plan-script.ts';
-import { solve } from '../../../../../src/course/models/expand-pool/solver.ts';
+import { stepsOf } from '#course/models/expand-pool/commands.ts';
+import { type Game, replayGame } from '#course/models/expand-pool/game.ts';
+import { initialPool, LEVEL_IDS, LEVELS, POOL } from '#course/models/expand-pool/levels.ts';
+import { expansionOptionOf } from '#course/models/expand-pool/options.ts';
+import { EXAMPLE } from '#course/models/expand-pool/own-pool.ts';
+import { planScript } from '#course/models/expand-pool/plan-script.ts';
+import { solve } from '#course/models/expand-pool/solver.ts';
 
 export const AT_START: Game = { level: 'free', setup: EXAMPLE, version: '2.4', moves: [] };
 

@@ -1,20 +1,20 @@
 /** Pastes commands into a working cluster, and judges the result with the harms of the how-to guides. */
 import { expect } from 'vitest';
-import { runSync } from '../../../../../src/course/base/task.ts';
-import { openCluster } from '../../../../../src/course/how-to/clusters.ts';
-import { harmsSince } from '../../../../../src/course/how-to/run-variant.ts';
-import { copyOf, runFrom } from '../../../../../src/course/judge/baseline.ts';
-import { playLine } from '../../../../../src/course/script/play.ts';
-import { hideSetup } from '../../../../../src/course/start/hide-setup.ts';
-import { playSetup } from '../../../../../src/course/start/setup.ts';
-import type { GuestSpec } from '../../../../../src/course/start/start.ts';
-import type { ShellWorld } from '../../../../../src/shell/types.ts';
-import { memoize } from '../../../../../src/simulator/kernel/memoize.ts';
-import type { Simulation } from '../../../../../src/simulator/kernel/simulation.ts';
-import { localJobs } from '../../../../../src/simulator/replication/due.ts';
-import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
-import { runContext } from '../../../../../src/site/how-to/files.ts';
-import type { ZfsSandboxStart } from '../../../../../src/widgets/workbench/scene/zfs-sandbox-link.ts';
+import { runSync } from '#course/base/task.ts';
+import { openCluster } from '#course/how-to/clusters.ts';
+import { harmsSince } from '#course/how-to/run-variant.ts';
+import { copyOf, runFrom } from '#course/judge/baseline.ts';
+import { playLine } from '#course/script/play.ts';
+import { hideSetup } from '#course/start/hide-setup.ts';
+import { playSetup } from '#course/start/setup.ts';
+import type { GuestSpec } from '#course/start/start.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { memoize } from '#simulator/kernel/memoize.ts';
+import type { Simulation } from '#simulator/kernel/simulation.ts';
+import { localJobs } from '#simulator/replication/due.ts';
+import { zfsSandboxName } from '#simulator/scenarios/zfs-sandbox-name.ts';
+import { runContext } from '#site/how-to/files.ts';
+import type { ZfsSandboxStart } from '#widgets/workbench/scene/zfs-sandbox-link.ts';
 
 type Run = Simulation<ShellWorld>;
 

@@ -2,14 +2,11 @@
 
 import { h } from 'preact';
 import { describe, expect, it } from 'vitest';
-import { positionOf } from '../../../../../src/course/models/expand-pool/game.ts';
-import {
-  gameOfRequest,
-  type PlanRequest,
-} from '../../../../../src/course/models/expand-pool/plan-request.ts';
-import { diskCatalogue } from '../../../../../src/course/models/pool-setup/design.ts';
-import { LANGUAGES } from '../../../../../src/i18n/language.ts';
-import { PlanAnswer } from '../../../../../src/widgets/explorables/zfs/expand-pool/PlanAnswer.tsx';
+import { positionOf } from '#course/models/expand-pool/game.ts';
+import { gameOfRequest, type PlanRequest } from '#course/models/expand-pool/plan-request.ts';
+import { diskCatalogue } from '#course/models/pool-setup/design.ts';
+import { LANGUAGES } from '#i18n/language.ts';
+import { PlanAnswer } from '#widgets/explorables/zfs/expand-pool/PlanAnswer.tsx';
 import { htmlIn } from '../../../support/language.ts';
 import { viewOf } from '../expand-pool/planned.ts';
 import { paste, WorkingCluster } from './cluster.ts';

@@ -1,10 +1,10 @@
 /** Widens a RAIDZ in a pool that was created before OpenZFS 2.3, and so lacks the feature `raidz_expansion`. */
 import { describe, expect, it } from 'vitest';
-import { capacityViewOf } from '../../../../../src/course/models/capacity-calculator/model.ts';
-import { moveCommand } from '../../../../../src/course/models/capacity-calculator/move-command.ts';
-import { presetDesigns } from '../../../../../src/course/models/capacity-calculator/presets.ts';
-import { puzzles } from '../../../../../src/course/models/expand-pool/plan-request.ts';
-import type { Design } from '../../../../../src/course/models/pool-setup/design.ts';
+import { capacityViewOf } from '#course/models/capacity-calculator/model.ts';
+import { moveCommand } from '#course/models/capacity-calculator/move-command.ts';
+import { presetDesigns } from '#course/models/capacity-calculator/presets.ts';
+import { puzzles } from '#course/models/expand-pool/plan-request.ts';
+import type { Design } from '#course/models/pool-setup/design.ts';
 import { viewOf } from '../expand-pool/planned.ts';
 import { SOLUTIONS, scriptOf } from '../expand-pool/solutions.ts';
 import { WorkingCluster } from './cluster.ts';

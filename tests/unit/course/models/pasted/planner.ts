@@ -1,15 +1,11 @@
 /** The pool planner's answers, as a user copies them. */
 import { expect } from 'vitest';
-import {
-  gameOfRequest,
-  type PlanRequest,
-  puzzles,
-} from '../../../../../src/course/models/expand-pool/plan-request.ts';
-import { planScript, rebuildScript } from '../../../../../src/course/models/expand-pool/plan-script.ts';
-import { isEssential } from '../../../../../src/simulator/zfs/planner/state.ts';
-import type { PlanVdev } from '../../../../../src/simulator/zfs/planner/task.ts';
-import { toleratedFailures } from '../../../../../src/simulator/zfs/vdev/survival.ts';
-import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/expand-pool/Details.tsx';
+import { gameOfRequest, type PlanRequest, puzzles } from '#course/models/expand-pool/plan-request.ts';
+import { planScript, rebuildScript } from '#course/models/expand-pool/plan-script.ts';
+import { isEssential } from '#simulator/zfs/planner/state.ts';
+import type { PlanVdev } from '#simulator/zfs/planner/task.ts';
+import { toleratedFailures } from '#simulator/zfs/vdev/survival.ts';
+import { sandboxStart } from '#widgets/explorables/zfs/expand-pool/Details.tsx';
 import { type Planned, viewOf } from '../expand-pool/planned.ts';
 import { LESS_REDUNDANCY, WorkingCluster } from './cluster.ts';
 

@@ -3,11 +3,11 @@
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { expect, it } from 'vitest';
-import { expansionOptionOf } from '../../../../../src/course/models/expand-pool/options.ts';
-import { gameOfRequest, puzzles } from '../../../../../src/course/models/expand-pool/plan-request.ts';
-import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/expand-pool/Details.tsx';
-import FromAToB from '../../../../../src/widgets/explorables/zfs/expand-pool/FromAToB.tsx';
-import { planFeedback } from '../../../../../src/widgets/explorables/zfs/expand-pool/plan-text.ts';
+import { expansionOptionOf } from '#course/models/expand-pool/options.ts';
+import { gameOfRequest, puzzles } from '#course/models/expand-pool/plan-request.ts';
+import { sandboxStart } from '#widgets/explorables/zfs/expand-pool/Details.tsx';
+import FromAToB from '#widgets/explorables/zfs/expand-pool/FromAToB.tsx';
+import { planFeedback } from '#widgets/explorables/zfs/expand-pool/plan-text.ts';
 import { viewOf } from '../expand-pool/planned.ts';
 import { WorkingCluster } from './cluster.ts';
 import { copiedLines, expectSafePlan, plannerSandboxStart } from './planner.ts';

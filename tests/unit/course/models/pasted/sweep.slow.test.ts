@@ -1,24 +1,21 @@
 /** Pastes what each pool tool offers into a working cluster: for every example, and for random pools. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { writeCommand } from '../../../../../src/course/models/capacity-calculator/command-line.ts';
-import { capacityViewOf } from '../../../../../src/course/models/capacity-calculator/model.ts';
-import { moveCommand } from '../../../../../src/course/models/capacity-calculator/move-command.ts';
-import { presetDesigns } from '../../../../../src/course/models/capacity-calculator/presets.ts';
-import { changeOf } from '../../../../../src/course/models/expand-pool/change.ts';
-import { type Game, replayGame } from '../../../../../src/course/models/expand-pool/game.ts';
-import { parseMove } from '../../../../../src/course/models/expand-pool/move.ts';
-import { EXAMPLE } from '../../../../../src/course/models/expand-pool/own-pool.ts';
-import { puzzleNames, puzzles } from '../../../../../src/course/models/expand-pool/plan-request.ts';
-import { allDisks, byName } from '../../../../../src/course/models/expand-pool/pool.ts';
-import { purposeOf } from '../../../../../src/course/models/pool-setup/purpose.ts';
-import { vdevName } from '../../../../../src/simulator/zfs/planner/format.ts';
-import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/expand-pool/Details.tsx';
-import {
-  REMOVALS,
-  removalCodec,
-} from '../../../../../src/widgets/explorables/zfs/expand-pool/removal-link.ts';
-import { poolSetupCommands } from '../../../../../src/widgets/workbench/terminal/pool-commands.ts';
+import { writeCommand } from '#course/models/capacity-calculator/command-line.ts';
+import { capacityViewOf } from '#course/models/capacity-calculator/model.ts';
+import { moveCommand } from '#course/models/capacity-calculator/move-command.ts';
+import { presetDesigns } from '#course/models/capacity-calculator/presets.ts';
+import { changeOf } from '#course/models/expand-pool/change.ts';
+import { type Game, replayGame } from '#course/models/expand-pool/game.ts';
+import { parseMove } from '#course/models/expand-pool/move.ts';
+import { EXAMPLE } from '#course/models/expand-pool/own-pool.ts';
+import { puzzleNames, puzzles } from '#course/models/expand-pool/plan-request.ts';
+import { allDisks, byName } from '#course/models/expand-pool/pool.ts';
+import { purposeOf } from '#course/models/pool-setup/purpose.ts';
+import { vdevName } from '#simulator/zfs/planner/format.ts';
+import { sandboxStart } from '#widgets/explorables/zfs/expand-pool/Details.tsx';
+import { REMOVALS, removalCodec } from '#widgets/explorables/zfs/expand-pool/removal-link.ts';
+import { poolSetupCommands } from '#widgets/workbench/terminal/pool-commands.ts';
 import { testSeed } from '../../../../seed.ts';
 import { requests } from '../../../simulator/zfs/planner/random-requests.ts';
 import { quota } from '../../../support/quota.ts';

@@ -1,10 +1,10 @@
 /** Compares the game's verdicts with the simulator's own client, on a cluster that gets its faults from this file. */
 import { describe, expect, it } from 'vitest';
-import { startEngine } from '../../../../../src/course/models/shop-game/cluster.ts';
-import { partsIn } from '../../../../../src/course/models/shop-game/game.ts';
-import { playGame } from '../../../../../src/course/models/shop-game/play.ts';
-import { openNodeOf, ROUND_S } from '../../../../../src/course/models/shop-game/rounds.ts';
-import { clientView, missingRecords } from '../../../../../src/simulator/experiments/client-view.ts';
+import { startEngine } from '#course/models/shop-game/cluster.ts';
+import { partsIn } from '#course/models/shop-game/game.ts';
+import { playGame } from '#course/models/shop-game/play.ts';
+import { openNodeOf, ROUND_S } from '#course/models/shop-game/rounds.ts';
+import { clientView, missingRecords } from '#simulator/experiments/client-view.ts';
 import { mirrorsAnother, SETS } from './equivalents.ts';
 
 const unplug = (host, nic) => ({ kind: 'unplug', host, nic });

@@ -1,10 +1,10 @@
 /** Plays short games, and compares the challenges that they win with the sentences and counters that the reader sees. */
 import { expect, it } from 'vitest';
-import { brokenParts, partsIn } from '../../../../../src/course/models/shop-game/game.ts';
-import { afterMove, newSession } from '../../../../../src/course/models/shop-game/play.ts';
-import { createShellEngine } from '../../../../../src/course/three-architectures/start.ts';
-import { cloneWorld } from '../../../../../src/simulator/kernel/simulation.ts';
-import { gameFrame } from '../../../../../src/widgets/figures/shop-game/frame.tsx';
+import { brokenParts, partsIn } from '#course/models/shop-game/game.ts';
+import { afterMove, newSession } from '#course/models/shop-game/play.ts';
+import { createShellEngine } from '#course/three-architectures/start.ts';
+import { cloneWorld } from '#simulator/kernel/simulation.ts';
+import { gameFrame } from '#widgets/figures/shop-game/frame.tsx';
 
 function metAsShown({ game, round }) {
   const { result, snapshot } = gameFrame({ lang: 'en', layout: 'wide', game, round, time: 60, startedAt: 0 });

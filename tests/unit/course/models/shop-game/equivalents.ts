@@ -1,5 +1,5 @@
 /** Limits the sweeps to games that differ. `ALL_GAMES=1` lifts the limits. */
-import { SAFEGUARDS } from '../../../../../src/course/models/shop-game/game.ts';
+import { SAFEGUARDS } from '#course/models/shop-game/game.ts';
 
 export const PLAYS_ALL = process.env.ALL_GAMES === '1';
 

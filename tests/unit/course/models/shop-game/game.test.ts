@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { NEW_GAME, partsIn, withSafeguard } from '../../../../../src/course/models/shop-game/game.ts';
-import { playGame } from '../../../../../src/course/models/shop-game/play.ts';
-import { openNodeOf } from '../../../../../src/course/models/shop-game/rounds.ts';
+import { NEW_GAME, partsIn, withSafeguard } from '#course/models/shop-game/game.ts';
+import { playGame } from '#course/models/shop-game/play.ts';
+import { openNodeOf } from '#course/models/shop-game/rounds.ts';
 
 const words = (text) => text.split(' ').filter(Boolean);
 const play = (without, moves) => playGame({ without: words(without), moves: words(moves) });

@@ -4,13 +4,13 @@
  * `ALL_GAMES=1` also plays the games that mirror others or repeat their states.
  */
 import { expect, it } from 'vitest';
-import { newestDataMs } from '../../../../../src/course/models/faults/copies.ts';
-import { brokenParts, NODES, partOf, partsIn } from '../../../../../src/course/models/shop-game/game.ts';
-import { afterMove, newSession } from '../../../../../src/course/models/shop-game/play.ts';
-import { createShellEngine } from '../../../../../src/course/three-architectures/start.ts';
-import { masterOf } from '../../../../../src/simulator/experiments/failover.ts';
-import { cloneWorld } from '../../../../../src/simulator/kernel/simulation.ts';
-import { obstacleOf } from '../../../../../src/simulator/story/outages.ts';
+import { newestDataMs } from '#course/models/faults/copies.ts';
+import { brokenParts, NODES, partOf, partsIn } from '#course/models/shop-game/game.ts';
+import { afterMove, newSession } from '#course/models/shop-game/play.ts';
+import { createShellEngine } from '#course/three-architectures/start.ts';
+import { masterOf } from '#simulator/experiments/failover.ts';
+import { cloneWorld } from '#simulator/kernel/simulation.ts';
+import { obstacleOf } from '#simulator/story/outages.ts';
 import { mirrorsAnother, PLAYS_ALL, SETS, TWINS } from './equivalents.ts';
 
 /** The failover in the tour's figure, whose failed node is not the HA master. */

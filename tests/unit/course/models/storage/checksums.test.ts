@@ -1,18 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import {
-  blockChecksum,
-  fletcher4,
-  flipBit,
-  shortChecksum,
-} from '../../../../../src/course/models/storage/block-checksum.ts';
-import type { TreeAction } from '../../../../../src/course/models/storage/checksum-tree.ts';
-import { applyToTree, DAMAGES, INTACT_TREE } from '../../../../../src/course/models/storage/checksum-tree.ts';
-import type { MirrorAction } from '../../../../../src/course/models/storage/mirrors.ts';
-import { applyToMirrors, INTACT_MIRRORS, WRITTEN } from '../../../../../src/course/models/storage/mirrors.ts';
-import {
-  MIRROR_PRESETS,
-  TREE_PRESETS,
-} from '../../../../../src/widgets/explorables/zfs/bit-flip/settings.ts';
+import { blockChecksum, fletcher4, flipBit, shortChecksum } from '#course/models/storage/block-checksum.ts';
+import type { TreeAction } from '#course/models/storage/checksum-tree.ts';
+import { applyToTree, DAMAGES, INTACT_TREE } from '#course/models/storage/checksum-tree.ts';
+import type { MirrorAction } from '#course/models/storage/mirrors.ts';
+import { applyToMirrors, INTACT_MIRRORS, WRITTEN } from '#course/models/storage/mirrors.ts';
+import { MIRROR_PRESETS, TREE_PRESETS } from '#widgets/explorables/zfs/bit-flip/settings.ts';
 
 const mirrors = (...actions: MirrorAction[]) => actions.reduce(applyToMirrors, INTACT_MIRRORS);
 const tree = (...actions: TreeAction[]) => actions.reduce(applyToTree, INTACT_TREE);

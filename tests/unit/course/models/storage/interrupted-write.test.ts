@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { playScript } from '../../../../../src/cli/shell/script.ts';
+import { playScript } from '#cli/shell/script.ts';
 import {
   raidAfter,
   raidzAfter,
   STRIPE_STEPS,
   TXG_STEPS,
   txgAfter,
-} from '../../../../../src/course/models/storage/interrupted-write.ts';
-import { startSimulation } from '../../../../../src/shell/simulation.ts';
-import { STRIPE_PRESETS } from '../../../../../src/widgets/explorables/zfs/power-cut/settings.ts';
+} from '#course/models/storage/interrupted-write.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import { STRIPE_PRESETS } from '#widgets/explorables/zfs/power-cut/settings.ts';
 
 const failures = STRIPE_STEPS.flatMap((_, step) =>
   [undefined, 0, 1, 2, 3].flatMap((failedDisk) =>

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { errorChance, rebuildOf } from '../../../../../src/course/models/storage/rebuild.ts';
-import { PRESETS } from '../../../../../src/widgets/explorables/zfs/rebuild-risk/settings.ts';
+import { errorChance, rebuildOf } from '#course/models/storage/rebuild.ts';
+import { PRESETS } from '#widgets/explorables/zfs/rebuild-risk/settings.ts';
 
 it.each([
   ['desktop', 24, 85.3, 11.1, 'array'],

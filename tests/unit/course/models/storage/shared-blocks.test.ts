@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { playScript } from '../../../../../src/cli/shell/script.ts';
+import { playScript } from '#cli/shell/script.ts';
 import {
   applyToPool,
   type BlockAction,
@@ -7,13 +7,10 @@ import {
   NEW_POOL,
   POOL_BLOCKS,
   spaceOf,
-} from '../../../../../src/course/models/storage/shared-blocks.ts';
-import { inPool, onPartitions } from '../../../../../src/course/models/storage/shared-space.ts';
-import { startSimulation } from '../../../../../src/shell/simulation.ts';
-import {
-  POOL_PRESETS,
-  SNAPSHOT_PRESETS,
-} from '../../../../../src/widgets/explorables/zfs/shared-blocks/settings.ts';
+} from '#course/models/storage/shared-blocks.ts';
+import { inPool, onPartitions } from '#course/models/storage/shared-space.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import { POOL_PRESETS, SNAPSHOT_PRESETS } from '#widgets/explorables/zfs/shared-blocks/settings.ts';
 
 const poolAfter = (...actions: BlockAction[]) => actions.reduce(applyToPool, NEW_POOL);
 const { changed, twice, full, clone, send } = SNAPSHOT_PRESETS;

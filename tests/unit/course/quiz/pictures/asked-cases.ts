@@ -1,5 +1,5 @@
-import { factsOfKey } from '../../../../../src/course/quiz/pictures/entry.ts';
-import { pictureEntries } from '../../../../../src/site/quizzes/pictures.ts';
+import { factsOfKey } from '#course/quiz/pictures/entry.ts';
+import { pictureEntries } from '#site/quizzes/pictures.ts';
 import { bankCases } from './cases.ts';
 
 /** The facts of a family's cases and examples, and of their twins. An example without a twin throws. */

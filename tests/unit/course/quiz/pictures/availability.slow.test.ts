@@ -1,7 +1,7 @@
 /** The simulator has no failure rates, so the answers are checked by counting the states of all devices. */
 import { expect, it } from 'vitest';
-import { availability } from '../../../../../src/course/quiz/pictures/families/availability.ts';
-import { answerOf, NONE } from '../../../../../src/course/quiz/pictures/family.ts';
+import { availability } from '#course/quiz/pictures/families/availability.ts';
+import { answerOf, NONE } from '#course/quiz/pictures/family.ts';
 import { askedCases } from './asked-cases.ts';
 
 const YEAR_MIN = 365 * 24 * 60;

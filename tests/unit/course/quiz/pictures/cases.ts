@@ -1,5 +1,5 @@
-import { CASE_LEVELS } from '../../../../../src/course/quiz/pictures/family.ts';
-import { familyCases } from '../../../../../src/site/quizzes/pictures.ts';
+import { CASE_LEVELS } from '#course/quiz/pictures/family.ts';
+import { familyCases } from '#site/quizzes/pictures.ts';
 
 /** The cases that the bank has for a family, each with its level. */
 export const bankCases = (id) =>

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { ceph, cephCases } from '../../../../../src/course/quiz/pictures/families/ceph.ts';
-import { answerOf, NONE } from '../../../../../src/course/quiz/pictures/family.ts';
-import { ioState } from '../../../../../src/simulator/ceph/groups.ts';
-import { clusterSubsystems } from '../../../../../src/simulator/cluster.ts';
-import { createEngine } from '../../../../../src/simulator/kernel/engine.ts';
-import { cloneWorld } from '../../../../../src/simulator/kernel/simulation.ts';
-import { quorumView } from '../../../../../src/simulator/quorum/views.ts';
-import { createWorld } from '../../../../../src/simulator/scenario.ts';
-import { customClusterSpec } from '../../../../../src/simulator/scenarios/custom-cluster.ts';
+import { ceph, cephCases } from '#course/quiz/pictures/families/ceph.ts';
+import { answerOf, NONE } from '#course/quiz/pictures/family.ts';
+import { ioState } from '#simulator/ceph/groups.ts';
+import { clusterSubsystems } from '#simulator/cluster.ts';
+import { createEngine } from '#simulator/kernel/engine.ts';
+import { cloneWorld } from '#simulator/kernel/simulation.ts';
+import { quorumView } from '#simulator/quorum/views.ts';
+import { createWorld } from '#simulator/scenario.ts';
+import { customClusterSpec } from '#simulator/scenarios/custom-cluster.ts';
 import { askedCases } from './asked-cases.ts';
 
 const PHASES_MS = [0, 2300, 7100];

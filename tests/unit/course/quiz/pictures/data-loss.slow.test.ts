@@ -1,11 +1,11 @@
 /** Plays the replication runs of each case in the simulator, and reads from the replica how far it got. */
 import { expect, it } from 'vitest';
-import { dataLoss, timelineOf } from '../../../../../src/course/quiz/pictures/families/data-loss.ts';
-import { answerOf, NONE } from '../../../../../src/course/quiz/pictures/family.ts';
-import { begin, runsGuest } from '../../../../../src/course/quiz/templates/play.ts';
-import { DUAL_NODE, HA_GUESTS } from '../../../../../src/course/start/presets.ts';
-import { masterOf } from '../../../../../src/simulator/experiments/failover.ts';
-import { lastWriteMs } from '../../../../../src/simulator/storage/guest-writes.ts';
+import { dataLoss, timelineOf } from '#course/quiz/pictures/families/data-loss.ts';
+import { answerOf, NONE } from '#course/quiz/pictures/family.ts';
+import { begin, runsGuest } from '#course/quiz/templates/play.ts';
+import { DUAL_NODE, HA_GUESTS } from '#course/start/presets.ts';
+import { masterOf } from '#simulator/experiments/failover.ts';
+import { lastWriteMs } from '#simulator/storage/guest-writes.ts';
 import { askedCases } from './asked-cases.ts';
 
 /** The simulator's second at which the picture's first run starts. */

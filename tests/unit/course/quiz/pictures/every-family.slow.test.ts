@@ -1,10 +1,10 @@
 /** What holds for the cases of every family of picture questions. */
 import { describe, expect, it } from 'vitest';
-import { caseKey, casesOf, factsOfKey } from '../../../../../src/course/quiz/pictures/entry.ts';
-import { answerOf, CASE_LEVELS, NONE } from '../../../../../src/course/quiz/pictures/family.ts';
-import { CASE_SOURCES } from '../../../../../src/course/quiz/pictures/sources.ts';
-import { LANGUAGES } from '../../../../../src/i18n/language.ts';
-import { familyCases, pictureEntries } from '../../../../../src/site/quizzes/pictures.ts';
+import { caseKey, casesOf, factsOfKey } from '#course/quiz/pictures/entry.ts';
+import { answerOf, CASE_LEVELS, NONE } from '#course/quiz/pictures/family.ts';
+import { CASE_SOURCES } from '#course/quiz/pictures/sources.ts';
+import { LANGUAGES } from '#i18n/language.ts';
+import { familyCases, pictureEntries } from '#site/quizzes/pictures.ts';
 import { bankCases } from './cases.ts';
 
 const LONGEST = { question: 130, action: 28, result: 60, cause: 190, why: 170, twin: 60 };

@@ -1,7 +1,7 @@
 /** Builds each pool in the simulator, and tries the `zpool` commands on copies of it. */
 import { describe, expect, it } from 'vitest';
-import { expansion, placesOf } from '../../../../../src/course/quiz/pictures/families/expansion.ts';
-import { NONE } from '../../../../../src/course/quiz/pictures/family.ts';
+import { expansion, placesOf } from '#course/quiz/pictures/families/expansion.ts';
+import { NONE } from '#course/quiz/pictures/family.ts';
 import { casesAndExamples, diskName, TB, vdevWords, ZfsHost } from './zfs-host.ts';
 
 const OPENZFS = { 8: '2.2', 9: '2.3' };

@@ -2,14 +2,14 @@
  * Checks the cases of `maintenance` and `spare-room`. The simulator plays migrations, votes and HA. Like a real node it
  * overcommits memory, so the questions' rule that guests need free RAM is checked by counting.
  */
-import { begin } from '../../../../../src/course/quiz/templates/play.ts';
-import { clusterSubsystems } from '../../../../../src/simulator/cluster.ts';
-import { masterOf } from '../../../../../src/simulator/experiments/failover.ts';
-import { downtimes, isAnswering } from '../../../../../src/simulator/guests/heartbeat.ts';
-import { createEngine } from '../../../../../src/simulator/kernel/engine.ts';
-import { cloneWorld } from '../../../../../src/simulator/kernel/simulation.ts';
-import { createWorld } from '../../../../../src/simulator/scenario.ts';
-import { customClusterSpec } from '../../../../../src/simulator/scenarios/custom-cluster.ts';
+import { begin } from '#course/quiz/templates/play.ts';
+import { clusterSubsystems } from '#simulator/cluster.ts';
+import { masterOf } from '#simulator/experiments/failover.ts';
+import { downtimes, isAnswering } from '#simulator/guests/heartbeat.ts';
+import { createEngine } from '#simulator/kernel/engine.ts';
+import { cloneWorld } from '#simulator/kernel/simulation.ts';
+import { createWorld } from '#simulator/scenario.ts';
+import { customClusterSpec } from '#simulator/scenarios/custom-cluster.ts';
 
 const PHASES_MS = [0, 3300, 7100];
 const FIVE_MINUTES_MS = 300_000;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { guestFamily } from '../../../../../src/course/quiz/pictures/families/guest-family.ts';
-import { SPARE_ROOM } from '../../../../../src/course/quiz/pictures/families/spare-room.ts';
+import { guestFamily } from '#course/quiz/pictures/families/guest-family.ts';
+import { SPARE_ROOM } from '#course/quiz/pictures/families/spare-room.ts';
 
 function explanationOfFirstNode(nodes, lang) {
   return guestFamily(SPARE_ROOM).ask({ nodes }, lang).options[0].why;

@@ -1,14 +1,14 @@
 /** Replays the situation behind each excerpt, and finds the answer in the World instead of in the lines. */
 import { expect, it } from 'vitest';
-import { output, tappableLines } from '../../../../../src/course/quiz/pictures/families/output.ts';
-import { excerptOf, situationOf } from '../../../../../src/course/quiz/pictures/families/output-source.ts';
-import { begin, runsGuest } from '../../../../../src/course/quiz/templates/play.ts';
-import { masterOf } from '../../../../../src/simulator/experiments/failover.ts';
-import { clusterState } from '../../../../../src/simulator/ha/live/status.ts';
-import { quorumView } from '../../../../../src/simulator/quorum/views.ts';
-import { localJobs } from '../../../../../src/simulator/replication/due.ts';
-import { poolByName } from '../../../../../src/simulator/zfs/pool-state.ts';
-import { leavesOf } from '../../../../../src/simulator/zfs/vdev/tree.ts';
+import { output, tappableLines } from '#course/quiz/pictures/families/output.ts';
+import { excerptOf, situationOf } from '#course/quiz/pictures/families/output-source.ts';
+import { begin, runsGuest } from '#course/quiz/templates/play.ts';
+import { masterOf } from '#simulator/experiments/failover.ts';
+import { clusterState } from '#simulator/ha/live/status.ts';
+import { quorumView } from '#simulator/quorum/views.ts';
+import { localJobs } from '#simulator/replication/due.ts';
+import { poolByName } from '#simulator/zfs/pool-state.ts';
+import { leavesOf } from '#simulator/zfs/vdev/tree.ts';
 import { askedCases } from './asked-cases.ts';
 
 const NODES = ['PMX1', 'PMX2', 'PMX3', 'PMX4', 'PMX5'];

@@ -1,10 +1,10 @@
 /** The shop's cluster in the simulator, with a chosen HA master, for playing the faults of picture questions. */
-import { simulationOf } from '../../../../../src/course/start/simulation.ts';
-import { createShellEngine } from '../../../../../src/course/three-architectures/start.ts';
-import { masterOf } from '../../../../../src/simulator/experiments/failover.ts';
-import { isReachedByClients } from '../../../../../src/simulator/guests/client-reach.ts';
-import { cloneWorld } from '../../../../../src/simulator/kernel/simulation.ts';
-import { customClusterSpec } from '../../../../../src/simulator/scenarios/custom-cluster.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { createShellEngine } from '#course/three-architectures/start.ts';
+import { masterOf } from '#simulator/experiments/failover.ts';
+import { isReachedByClients } from '#simulator/guests/client-reach.ts';
+import { cloneWorld } from '#simulator/kernel/simulation.ts';
+import { customClusterSpec } from '#simulator/scenarios/custom-cluster.ts';
 
 /** Offsets within the ten-second rounds of the HA services, and within a replication interval. */
 const PHASES_MS = [0, 63_300, 136_700];

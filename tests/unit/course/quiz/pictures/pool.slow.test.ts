@@ -1,7 +1,7 @@
 /** Builds each pool in the simulator, and pulls each of its disks from a copy. */
 import { describe, expect, it } from 'vitest';
-import { pool } from '../../../../../src/course/quiz/pictures/families/pool.ts';
-import { NONE } from '../../../../../src/course/quiz/pictures/family.ts';
+import { pool } from '#course/quiz/pictures/families/pool.ts';
+import { NONE } from '#course/quiz/pictures/family.ts';
 import { casesAndExamples, diskName, TB, vdevWords, ZfsHost } from './zfs-host.ts';
 
 const NEW_DISK = diskName(12);

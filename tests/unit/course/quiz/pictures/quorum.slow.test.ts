@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { tallyOf } from '../../../../../src/course/quiz/pictures/cluster-fate.ts';
-import { factsOfKey } from '../../../../../src/course/quiz/pictures/entry.ts';
-import { networkOf, quorum } from '../../../../../src/course/quiz/pictures/families/quorum.ts';
-import { answerOf } from '../../../../../src/course/quiz/pictures/family.ts';
-import { quorumView } from '../../../../../src/simulator/quorum/views.ts';
-import { customClusterSpec } from '../../../../../src/simulator/scenarios/custom-cluster.ts';
-import { pictureEntries } from '../../../../../src/site/quizzes/pictures.ts';
+import { tallyOf } from '#course/quiz/pictures/cluster-fate.ts';
+import { factsOfKey } from '#course/quiz/pictures/entry.ts';
+import { networkOf, quorum } from '#course/quiz/pictures/families/quorum.ts';
+import { answerOf } from '#course/quiz/pictures/family.ts';
+import { quorumView } from '#simulator/quorum/views.ts';
+import { customClusterSpec } from '#simulator/scenarios/custom-cluster.ts';
+import { pictureEntries } from '#site/quizzes/pictures.ts';
 import { simulatedCluster } from '../../../widgets/figures/simulated-cluster.ts';
 import { bankCases } from './cases.ts';
 import { NICS, powerOff, unplug, WITNESS } from './played-cluster.ts';

@@ -1,7 +1,7 @@
 /** Writes each case's history in the simulator, deletes what the question names, and measures the space that is freed. */
 import { describe, expect, it } from 'vitest';
-import { snapshots } from '../../../../../src/course/quiz/pictures/families/snapshots.ts';
-import { NONE } from '../../../../../src/course/quiz/pictures/family.ts';
+import { snapshots } from '#course/quiz/pictures/families/snapshots.ts';
+import { NONE } from '#course/quiz/pictures/family.ts';
 import { casesAndExamples, TB, ZfsHost } from './zfs-host.ts';
 
 const SNAPSHOTS = ['mon', 'tue', 'wed'];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { spareRoomCases } from '../../../../../src/course/quiz/pictures/families/spare-room.ts';
-import { answerOf, NONE } from '../../../../../src/course/quiz/pictures/family.ts';
+import { spareRoomCases } from '#course/quiz/pictures/families/spare-room.ts';
+import { answerOf, NONE } from '#course/quiz/pictures/family.ts';
 import { askedCases } from './asked-cases.ts';
 import { bankCases } from './cases.ts';
 import { playCase, runningNodes, runsWithout, targetsOf } from './guest-clusters.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { factsOfKey } from '../../../../../src/course/quiz/pictures/entry.ts';
-import { weakPoint } from '../../../../../src/course/quiz/pictures/families/weak-point.ts';
-import { answerOf } from '../../../../../src/course/quiz/pictures/family.ts';
-import { pictureEntries } from '../../../../../src/site/quizzes/pictures.ts';
+import { factsOfKey } from '#course/quiz/pictures/entry.ts';
+import { weakPoint } from '#course/quiz/pictures/families/weak-point.ts';
+import { answerOf } from '#course/quiz/pictures/family.ts';
+import { pictureEntries } from '#site/quizzes/pictures.ts';
 import { bankCases } from './cases.ts';
 import { NICS, powerOff, shopOutcomes, unplug, WITNESS } from './played-cluster.ts';
 

@@ -1,11 +1,11 @@
 /** A simulated node with chosen disks, on which the ZFS families' cases are played. */
 import { expect } from 'vitest';
-import { copyOf, runFrom } from '../../../../../src/course/judge/baseline.ts';
-import { factsOfKey } from '../../../../../src/course/quiz/pictures/entry.ts';
-import { CASE_SOURCES } from '../../../../../src/course/quiz/pictures/sources.ts';
-import { startSimulation } from '../../../../../src/shell/simulation.ts';
-import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
-import { pictureEntries } from '../../../../../src/site/quizzes/pictures.ts';
+import { copyOf, runFrom } from '#course/judge/baseline.ts';
+import { factsOfKey } from '#course/quiz/pictures/entry.ts';
+import { CASE_SOURCES } from '#course/quiz/pictures/sources.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import { zfsSandboxName } from '#simulator/scenarios/zfs-sandbox-name.ts';
+import { pictureEntries } from '#site/quizzes/pictures.ts';
 import { paste } from '../../models/pasted/cluster.ts';
 import { bankCases } from './cases.ts';
 

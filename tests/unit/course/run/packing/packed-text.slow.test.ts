@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { packText, unpackPieces } from '../../../../../src/course/run/packing/packed-text.ts';
+import { packText, unpackPieces } from '#course/run/packing/packed-text.ts';
 
 const text = fc.string({ unit: 'grapheme', maxLength: 300 }).filter((one) => !one.includes('\0'));
 

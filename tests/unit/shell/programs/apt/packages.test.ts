@@ -1,11 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { unlistedNote } from '../../../../../src/shell/not-simulated.ts';
-import { aptSize, nameBlock } from '../../../../../src/shell/programs/apt/apt-text.ts';
-import {
-  planAutoremove,
-  planInstall,
-  planRemoval,
-} from '../../../../../src/shell/programs/apt/package-plan.ts';
+import { unlistedNote } from '#shell/not-simulated.ts';
+import { aptSize, nameBlock } from '#shell/programs/apt/apt-text.ts';
+import { planAutoremove, planInstall, planRemoval } from '#shell/programs/apt/package-plan.ts';
 import { Console } from '../system/console.ts';
 
 describe('apt install', () => {

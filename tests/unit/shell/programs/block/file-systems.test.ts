@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ext4Bytes, ext4Geometry, superblockBackups } from '../../../../../src/simulator/os/disks/ext4.ts';
+import { ext4Bytes, ext4Geometry, superblockBackups } from '#simulator/os/disks/ext4.ts';
 import { Console } from '../system/console.ts';
 
 const IN_USE = "invalid vdev specification\nuse '-f' to override the following errors:\n";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { unitSize } from '../../../../../src/shell/programs/block/human-size.ts';
-import { disksOf } from '../../../../../src/simulator/hardware/disks.ts';
+import { unitSize } from '#shell/programs/block/human-size.ts';
+import { disksOf } from '#simulator/hardware/disks.ts';
 import { Console } from '../system/console.ts';
 
 describe('lsblk', () => {

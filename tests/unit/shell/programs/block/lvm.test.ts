@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { lvmSize } from '../../../../../src/shell/programs/lvm/size.ts';
+import { lvmSize } from '#shell/programs/lvm/size.ts';
 import { Console } from '../system/console.ts';
 
 const GIB = 2 ** 30;

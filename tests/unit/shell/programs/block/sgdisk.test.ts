@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sectorFrom } from '../../../../../src/shell/programs/block/sgdisk-arguments.ts';
+import { sectorFrom } from '#shell/programs/block/sgdisk-arguments.ts';
 import { Console } from '../system/console.ts';
 
 const BOOT =

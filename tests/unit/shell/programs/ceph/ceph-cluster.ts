@@ -1,5 +1,5 @@
 /** The cluster that the samples of the command reference show: pve1 to pve3 with one disk each. */
-import type { ClusterSpec } from '../../../../../src/simulator/scenario.ts';
+import type { ClusterSpec } from '#simulator/scenario.ts';
 import { terminalOf } from '../pvecm-terminal.ts';
 
 const NUMBERS = [1, 2, 3];

@@ -1,6 +1,6 @@
 /** Tests `ceph` against the samples of the command reference, and its output when nodes and disks fail. */
 import { describe, expect, it } from 'vitest';
-import { shellDefinition } from '../../../../../src/shell/simulation.ts';
+import { shellDefinition } from '#shell/simulation.ts';
 import { type InputStep, runUninterrupted, runWithCopies } from '../../copied-world.ts';
 import { terminalOf } from '../pvecm-terminal.ts';
 import { FSID, sampleCluster } from './ceph-cluster.ts';

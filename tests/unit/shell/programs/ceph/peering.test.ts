@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { presets } from '../../../../../src/simulator/scenarios/presets.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
 import { terminalOf } from '../pvecm-terminal.ts';
 
 const MINUTE_MS = 60_000;

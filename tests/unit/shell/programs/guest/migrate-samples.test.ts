@@ -1,7 +1,7 @@
 /** Compares a live migration's log with the sample in the command reference, on the release that the sample is from. */
 import { describe, expect, it } from 'vitest';
-import type { PveRelease } from '../../../../../src/simulator/os/pve-releases.ts';
-import { presets } from '../../../../../src/simulator/scenarios/presets.ts';
+import type { PveRelease } from '#simulator/os/pve-releases.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
 import { terminalOf } from '../pvecm-terminal.ts';
 import { normalizeMigrationLog } from './migration-log.ts';
 

@@ -1,7 +1,7 @@
 /** Shells and commands inside containers continue identically in a copy of the World. */
 import { expect, it } from 'vitest';
-import { shellDefinition } from '../../../../../src/shell/simulation.ts';
-import type { ShellWorld } from '../../../../../src/shell/types.ts';
+import { shellDefinition } from '#shell/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
 import { type InputStep, runUninterrupted, runWithCopies } from '../../copied-world.ts';
 
 const line = (text: string, session = 'PMX1'): InputStep => ({ kind: 'shell.line', session, text });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { tasksOf } from '../../../../../src/simulator/tasks/tasks.ts';
-import { taskLogPath } from '../../../../../src/simulator/tasks/upid.ts';
+import { tasksOf } from '#simulator/tasks/tasks.ts';
+import { taskLogPath } from '#simulator/tasks/upid.ts';
 import { haCluster, SETTLED_MS } from './ha-cluster.ts';
 
 type Cluster = ReturnType<typeof haCluster>;

@@ -1,6 +1,6 @@
 /** The complete samples of the command reference for `ha-manager` and the journals of its daemons. */
 import { describe, expect, it } from 'vitest';
-import type { PveRelease } from '../../../../../src/simulator/os/pve-releases.ts';
+import type { PveRelease } from '#simulator/os/pve-releases.ts';
 import { maskVolatileValues, referenceCluster } from '../reference-cluster.ts';
 import { SETTLED_MS } from './ha-cluster.ts';
 

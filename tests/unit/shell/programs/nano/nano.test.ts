@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { editorView } from '../../../../../src/shell/programs/nano/editor-view.ts';
+import { editorView } from '#shell/programs/nano/editor-view.ts';
 import { Console } from '../system/console.ts';
 import recorded from './recorded-screens.json' with { type: 'json' };
 import { renderScreen } from './terminal.ts';

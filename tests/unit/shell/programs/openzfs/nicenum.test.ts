@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nicebytes, nicenum } from '../../../../../src/simulator/zfs/texts/nicenum.ts';
+import { nicebytes, nicenum } from '#simulator/zfs/texts/nicenum.ts';
 
 test.each([
   [0, '0'],

@@ -5,9 +5,9 @@ import {
   listHeading,
   listRow,
   nativeColumn,
-} from '../../../../../src/shell/programs/openzfs/columns.ts';
-import { formatGetTable, type GetRow } from '../../../../../src/shell/programs/openzfs/get-table.ts';
-import { findPoolProperty } from '../../../../../src/simulator/zfs/pool-properties.ts';
+} from '#shell/programs/openzfs/columns.ts';
+import { formatGetTable, type GetRow } from '#shell/programs/openzfs/get-table.ts';
+import { findPoolProperty } from '#simulator/zfs/pool-properties.ts';
 
 const NAME = nativeColumn({ name: 'name', header: 'NAME', type: 'text' });
 const USED = nativeColumn({ name: 'used', header: 'USED', type: 'number' });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { nodeStatus } from '../../../../../src/shell/api/node-status.ts';
+import { nodeStatus } from '#shell/api/node-status.ts';
 import { Console } from '../system/console.ts';
 
 const LIMIT = '/sys/module/zfs/parameters/zfs_arc_max';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { pvecm } from '../../../../../src/shell/programs/pvecm/pvecm.ts';
-import type { ShellContext } from '../../../../../src/shell/types.ts';
+import { pvecm } from '#shell/programs/pvecm/pvecm.ts';
+import type { ShellContext } from '#shell/types.ts';
 import { terminalOf } from '../pvecm-terminal.ts';
 
 describe('completion of pvecm', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { quorumView } from '../../../../../src/simulator/quorum/views.ts';
+import { quorumView } from '#simulator/quorum/views.ts';
 import { terminalOf } from '../pvecm-terminal.ts';
 
 const CREATE = 'pvecm create pve-cluster --link0 10.10.10.11 --link1 10.10.20.11';

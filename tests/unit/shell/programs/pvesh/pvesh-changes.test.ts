@@ -3,7 +3,7 @@
  * tools.
  */
 import { describe, expect, it } from 'vitest';
-import { apiPaths } from '../../../../../src/shell/api/path-table.ts';
+import { apiPaths } from '#shell/api/path-table.ts';
 import { terminalOf } from '../pvecm-terminal.ts';
 
 describe('pvesh create, set and delete', () => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { findPath } from '../../../../../src/shell/api/find-path.ts';
-import { endpointOf, runApiGet } from '../../../../../src/shell/api/get.ts';
-import { apiPaths } from '../../../../../src/shell/api/path-table.ts';
-import { type ApiValue, isObject } from '../../../../../src/shell/api/schema.ts';
+import { findPath } from '#shell/api/find-path.ts';
+import { endpointOf, runApiGet } from '#shell/api/get.ts';
+import { apiPaths } from '#shell/api/path-table.ts';
+import { type ApiValue, isObject } from '#shell/api/schema.ts';
 import { haCluster, SETTLED_MS } from '../ha-manager/ha-cluster.ts';
 import { terminalOf } from '../pvecm-terminal.ts';
 import { referenceCluster } from '../reference-cluster.ts';

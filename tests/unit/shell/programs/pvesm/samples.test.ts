@@ -3,8 +3,8 @@
  * omitted ones.
  */
 import { describe, expect, it } from 'vitest';
-import { formatStatuses } from '../../../../../src/shell/programs/pvesm/status.ts';
-import type { StorageStatus } from '../../../../../src/simulator/storage/status.ts';
+import { formatStatuses } from '#shell/programs/pvesm/status.ts';
+import type { StorageStatus } from '#simulator/storage/status.ts';
 import { Console } from '../system/console.ts';
 
 const KIB = 1024;

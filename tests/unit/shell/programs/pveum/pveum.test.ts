@@ -1,7 +1,7 @@
 /** Tests `pveum`: users, roles and permissions as stored in user.cfg. */
 import { describe, expect, it } from 'vitest';
-import { allPrivileges, specialRoles } from '../../../../../src/shell/access/roles.ts';
-import { formatUserConfig, readUserConfig } from '../../../../../src/shell/access/user-config.ts';
+import { allPrivileges, specialRoles } from '#shell/access/roles.ts';
+import { formatUserConfig, readUserConfig } from '#shell/access/user-config.ts';
 import { terminalOf } from '../pvecm-terminal.ts';
 
 const CONFIG = `user:eva@pve:1:0:Eva::eva@example.org:Nachts%3A nein::

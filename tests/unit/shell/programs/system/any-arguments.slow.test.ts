@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { catalog } from '../../../../../src/shell/programs/catalog.ts';
+import { catalog } from '#shell/programs/catalog.ts';
 import { testSeed } from '../../../../seed.ts';
 import { Console } from './console.ts';
 

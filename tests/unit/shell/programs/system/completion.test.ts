@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { completeLine } from '../../../../../src/shell/lineeditor/completion.ts';
+import { completeLine } from '#shell/lineeditor/completion.ts';
 import { Console } from './console.ts';
 
 const on = new Console('pair-qdevice');

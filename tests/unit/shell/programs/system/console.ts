@@ -1,10 +1,10 @@
 /** Test helper: a simulated cluster with one terminal session per host. */
 
-import type { ControlKey } from '../../../../../src/shell/session/inputs.ts';
-import { startSimulation } from '../../../../../src/shell/simulation.ts';
-import type { ShellWorld } from '../../../../../src/shell/types.ts';
-import type { Fault } from '../../../../../src/simulator/hardware/types.ts';
-import type { RunOptions, Simulation } from '../../../../../src/simulator/kernel/simulation.ts';
+import type { ControlKey } from '#shell/session/inputs.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import type { RunOptions, Simulation } from '#simulator/kernel/simulation.ts';
 
 const TIMEOUT_MS = 600_000;
 const STEP_MS = 200;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { startSimulation } from '../../../../../src/shell/simulation.ts';
-import { presets } from '../../../../../src/simulator/scenarios/presets.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
 import { Console } from './console.ts';
 
 /** Runs `explain` on PMX1 after PMX3, which hosts two HA guests, has lost power. */

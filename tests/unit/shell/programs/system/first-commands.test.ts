@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { expandNames } from '../../../../../src/shell/not-simulated.ts';
-import { SUBSTITUTES } from '../../../../../src/shell/session/substitutes.ts';
-import { startSimulation } from '../../../../../src/shell/simulation.ts';
-import { presets } from '../../../../../src/simulator/scenarios/presets.ts';
+import { expandNames } from '#shell/not-simulated.ts';
+import { SUBSTITUTES } from '#shell/session/substitutes.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
 import { play } from '../../damage/play.ts';
 import { Console } from './console.ts';
 

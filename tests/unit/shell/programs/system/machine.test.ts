@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { manualPages } from '../../../../../src/shell/manual/pages.ts';
-import { topicPages } from '../../../../../src/shell/manual/topics.ts';
-import { partialNote, unlistedNote } from '../../../../../src/shell/not-simulated.ts';
-import { programs } from '../../../../../src/shell/programs/index.ts';
-import { agoText, spanText } from '../../../../../src/shell/programs/systemd/span.ts';
-import { builtins } from '../../../../../src/shell/session/builtins/index.ts';
-import { isTimezone, systemdTimestamp, toWallTime } from '../../../../../src/simulator/os/wall-clock.ts';
+import { manualPages } from '#shell/manual/pages.ts';
+import { topicPages } from '#shell/manual/topics.ts';
+import { partialNote, unlistedNote } from '#shell/not-simulated.ts';
+import { programs } from '#shell/programs/index.ts';
+import { agoText, spanText } from '#shell/programs/systemd/span.ts';
+import { builtins } from '#shell/session/builtins/index.ts';
+import { isTimezone, systemdTimestamp, toWallTime } from '#simulator/os/wall-clock.ts';
 import { Console } from './console.ts';
 
 describe('poweroff and reboot', () => {

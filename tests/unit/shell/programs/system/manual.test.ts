@@ -1,7 +1,7 @@
 /** Checks statements in the manual pages against what the programs do. */
 import { describe, expect, it } from 'vitest';
-import { manualPages } from '../../../../../src/shell/manual/pages.ts';
-import { topicPages } from '../../../../../src/shell/manual/topics.ts';
+import { manualPages } from '#shell/manual/pages.ts';
+import { topicPages } from '#shell/manual/topics.ts';
 import { Console } from './console.ts';
 
 const pages = Object.entries({ ...manualPages, ...topicPages });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { blockSpaceRange } from '../../../../../src/simulator/zfs/blocks/damage.ts';
+import { blockSpaceRange } from '#simulator/zfs/blocks/damage.ts';
 import { Console } from '../system/console.ts';
 
 const MIB = 1024 * 1024;

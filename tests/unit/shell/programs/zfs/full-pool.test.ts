@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { StoredObject } from '../../../../../src/simulator/zfs/blocks/types.ts';
+import type { StoredObject } from '#simulator/zfs/blocks/types.ts';
 import { Console } from '../system/console.ts';
 
 /** A pool on files of 1 GiB. */

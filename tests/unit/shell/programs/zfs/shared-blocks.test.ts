@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { clonedSpace } from '../../../../../src/simulator/zfs/space/cloned-space.ts';
+import { clonedSpace } from '#simulator/zfs/space/cloned-space.ts';
 import { testSeed } from '../../../../seed.ts';
 import { Console } from '../system/console.ts';
 

@@ -1,8 +1,8 @@
 /** Builders of vdev and pool fixtures for testing the output of `zpool`. */
 
-import { vdevHealth } from '../../../../../src/simulator/zfs/vdev/state.ts';
-import type { ErrorCounts, LeafVdev, Vdev } from '../../../../../src/simulator/zfs/vdev/types.ts';
-import type { PoolTree, VdevView } from '../../../../../src/simulator/zfs/views/pool-tree.ts';
+import { vdevHealth } from '#simulator/zfs/vdev/state.ts';
+import type { ErrorCounts, LeafVdev, Vdev } from '#simulator/zfs/vdev/types.ts';
+import type { PoolTree, VdevView } from '#simulator/zfs/views/pool-tree.ts';
 
 const NONE: ErrorCounts = { read: 0, write: 0, checksum: 0, slow: 0 };
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { RefusedFault } from '../../../../../src/simulator/hardware/faults.ts';
+import { RefusedFault } from '#simulator/hardware/faults.ts';
 import { Console } from '../system/console.ts';
 
 function mirrorWithFile(): Console {

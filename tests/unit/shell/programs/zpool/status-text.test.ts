@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { type StatusStyle, statusText } from '../../../../../src/shell/programs/zpool/status/status-text.ts';
-import { vdevName } from '../../../../../src/simulator/zfs/vdev/names.ts';
-import type { StatusView } from '../../../../../src/simulator/zfs/views/status-view.ts';
+import { type StatusStyle, statusText } from '#shell/programs/zpool/status/status-text.ts';
+import { vdevName } from '#simulator/zfs/vdev/names.ts';
+import type { StatusView } from '#simulator/zfs/views/status-view.ts';
 import { leaf, mirror, tree, view } from './pool-views.ts';
 
 const SECOND = 1000;

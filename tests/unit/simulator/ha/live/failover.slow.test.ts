@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { clusterSubsystems, type World } from '../../../../../src/simulator/cluster.ts';
-import { measureFailover, type Victim } from '../../../../../src/simulator/experiments/failover.ts';
-import { createEngine, type Engine } from '../../../../../src/simulator/kernel/engine.ts';
-import { type ClusterSpec, createWorld } from '../../../../../src/simulator/scenario.ts';
-import { presets } from '../../../../../src/simulator/scenarios/presets.ts';
+import { clusterSubsystems, type World } from '#simulator/cluster.ts';
+import { measureFailover, type Victim } from '#simulator/experiments/failover.ts';
+import { createEngine, type Engine } from '#simulator/kernel/engine.ts';
+import { type ClusterSpec, createWorld } from '#simulator/scenario.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
 
 const MINUTE_MS = 60_000;
 

@@ -3,9 +3,9 @@
  * starts from a replica.
  */
 import { expect, test } from 'vitest';
-import { shellDefinition } from '../../../../../src/shell/simulation.ts';
-import type { EventMap, SimEvent } from '../../../../../src/simulator/kernel/types.ts';
-import { createLostWriteChecker } from '../../../../../tools/storm/lost-writes.ts';
+import { shellDefinition } from '#shell/simulation.ts';
+import type { EventMap, SimEvent } from '#simulator/kernel/types.ts';
+import { createLostWriteChecker } from '#tools/storm/lost-writes.ts';
 
 const world = shellDefinition('trio', 1).start();
 const COPY = { job: '100-0', guest: '100' };

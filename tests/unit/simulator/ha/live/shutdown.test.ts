@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { shellSubsystems, shellWorld } from '../../../../../src/shell/simulation.ts';
-import { createEngine } from '../../../../../src/simulator/kernel/engine.ts';
-import { presets } from '../../../../../src/simulator/scenarios/presets.ts';
+import { shellSubsystems, shellWorld } from '#shell/simulation.ts';
+import { createEngine } from '#simulator/kernel/engine.ts';
+import { presets } from '#simulator/scenarios/presets.ts';
 
 const MINUTE_MS = 60_000;
 const groups = [['PMX2'], ['PMX1', 'PMX3']];

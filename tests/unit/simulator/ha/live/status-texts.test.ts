@@ -1,11 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import {
-  formatLrmStatus,
-  parseLrmStatus,
-  parseManagerStatus,
-} from '../../../../../src/simulator/ha/live/status-texts.ts';
-import type { LrmStatus, ManagerStatus, ServiceStatus } from '../../../../../src/simulator/ha/types.ts';
+import { formatLrmStatus, parseLrmStatus, parseManagerStatus } from '#simulator/ha/live/status-texts.ts';
+import type { LrmStatus, ManagerStatus, ServiceStatus } from '#simulator/ha/types.ts';
 
 const name = fc.constantFrom('PMX1', 'PMX2', 'PMX3');
 const state = fc.constantFrom<ServiceStatus['state']>('started', 'migrate', 'error', 'request_stop');

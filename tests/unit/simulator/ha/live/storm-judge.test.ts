@@ -1,12 +1,12 @@
 /** The invariant checker of the fault storms (random fault sequences) must not excuse real violations. */
 import { describe, expect, it } from 'vitest';
-import { shellSubsystems } from '../../../../../src/shell/simulation.ts';
-import type { Fault } from '../../../../../src/simulator/hardware/types.ts';
-import { createEngine } from '../../../../../src/simulator/kernel/engine.ts';
-import { clusterOf, startWorld } from '../../../../../tools/storm/cluster.ts';
-import { expectedVotesOverride } from '../../../../../tools/storm/excuses.ts';
-import { Judge } from '../../../../../tools/storm/judge.ts';
-import { typeLine } from '../../../../../tools/storm/typing.ts';
+import { shellSubsystems } from '#shell/simulation.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
+import { createEngine } from '#simulator/kernel/engine.ts';
+import { clusterOf, startWorld } from '#tools/storm/cluster.ts';
+import { expectedVotesOverride } from '#tools/storm/excuses.ts';
+import { Judge } from '#tools/storm/judge.ts';
+import { typeLine } from '#tools/storm/typing.ts';
 
 const [THREE_NODES, WITH_CEPH] = [1, 5];
 

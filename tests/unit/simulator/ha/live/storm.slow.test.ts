@@ -1,6 +1,6 @@
 /** Plays a few storms: random sequences of faults and commands. `npm run storm` plays any number. */
 import { describe, expect, it } from 'vitest';
-import { makeStorm, playStorm } from '../../../../../tools/storm/storm.ts';
+import { makeStorm, playStorm } from '#tools/storm/storm.ts';
 import { testSeeds } from '../../../../seed.ts';
 
 /** Three independent histories for each of the 24 clusters. */

@@ -11,8 +11,8 @@ import {
   withoutPartition,
   withPartition,
   withSortedPartitions,
-} from '../../../../../src/simulator/os/disks/partition-edit.ts';
-import { usableSectors } from '../../../../../src/simulator/os/disks/partition-tables.ts';
+} from '#simulator/os/disks/partition-edit.ts';
+import { usableSectors } from '#simulator/os/disks/partition-tables.ts';
 
 const disk = { sizeBytes: 2 ** 30 };
 const EMPTY: PartitionDraft = { disk, partitions: [] };

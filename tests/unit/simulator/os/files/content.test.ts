@@ -12,15 +12,15 @@ import {
   resizeContent,
   sliceContent,
   zeroContent,
-} from '../../../../../src/simulator/os/files/content.ts';
-import { bytesOf } from '../../../../../src/simulator/os/files/content-bytes.ts';
+} from '#simulator/os/files/content.ts';
+import { bytesOf } from '#simulator/os/files/content-bytes.ts';
 import {
   countLines,
   expandContent,
   hasLineFeed,
   printableText,
   splitFirstLine,
-} from '../../../../../src/simulator/os/files/content-text.ts';
+} from '#simulator/os/files/content-text.ts';
 
 const OPEN = '\u{10F0A0}';
 const CLOSE = '\u{10F0A1}';

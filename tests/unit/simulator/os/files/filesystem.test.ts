@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import type { Host } from '../../../../../src/simulator/hardware/types.ts';
-import { createEngine, emptyKernelWorld } from '../../../../../src/simulator/kernel/engine.ts';
-import type { Context } from '../../../../../src/simulator/kernel/types.ts';
-import { newSystemDisk } from '../../../../../src/simulator/os/disks/system-disk.ts';
-import { randomContent } from '../../../../../src/simulator/os/files/content.ts';
-import { localFileSystem } from '../../../../../src/simulator/os/files/filesystem.ts';
-import { freshTree } from '../../../../../src/simulator/os/files/fresh-tree.ts';
-import { rootSpace } from '../../../../../src/simulator/os/files/local-space.ts';
-import { normalise } from '../../../../../src/simulator/os/files/paths.ts';
-import { trixie } from '../../../../../src/simulator/os/pve-releases.ts';
-import type { OsWorld } from '../../../../../src/simulator/os/types.ts';
+import type { Host } from '#simulator/hardware/types.ts';
+import { createEngine, emptyKernelWorld } from '#simulator/kernel/engine.ts';
+import type { Context } from '#simulator/kernel/types.ts';
+import { newSystemDisk } from '#simulator/os/disks/system-disk.ts';
+import { randomContent } from '#simulator/os/files/content.ts';
+import { localFileSystem } from '#simulator/os/files/filesystem.ts';
+import { freshTree } from '#simulator/os/files/fresh-tree.ts';
+import { rootSpace } from '#simulator/os/files/local-space.ts';
+import { normalise } from '#simulator/os/files/paths.ts';
+import { trixie } from '#simulator/os/pve-releases.ts';
+import type { OsWorld } from '#simulator/os/types.ts';
 
 const HOST: Host = {
   name: 'PMX1',

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { damagedBlocks, leafRange } from '../../../../../src/simulator/zfs/blocks/readable.ts';
+import { damagedBlocks, leafRange } from '#simulator/zfs/blocks/readable.ts';
 
 it('maps a damaged range of a leaf to exactly the block stored there', async () => {
   const sectors = fc.integer({ min: 1, max: 1000 });

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compressedBytes } from '../../../../../src/simulator/zfs/blocks/compression.ts';
-import { blockSectors } from '../../../../../src/simulator/zfs/blocks/sectors.ts';
-import { allocatedBytes, blockAllocation } from '../../../../../src/simulator/zfs/space/allocation.ts';
+import { compressedBytes } from '#simulator/zfs/blocks/compression.ts';
+import { blockSectors } from '#simulator/zfs/blocks/sectors.ts';
+import { allocatedBytes, blockAllocation } from '#simulator/zfs/space/allocation.ts';
 import { anyVdev, KIB, MIB } from '../vdevs.ts';
 
 describe('the sectors of any block', () => {

@@ -1,14 +1,14 @@
 /** The planner with disks of several sizes, with every role, and with pools as large as the tool allows. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { runSync } from '../../../../../src/course/base/task.ts';
-import { type Change, plannedChange, taskOf } from '../../../../../src/course/models/expand-pool/change.ts';
-import { positionOf } from '../../../../../src/course/models/expand-pool/game.ts';
-import { planLayout } from '../../../../../src/course/models/expand-pool/plan.ts';
-import { type PlanRequest, puzzles } from '../../../../../src/course/models/expand-pool/plan-request.ts';
-import { gameViewOf } from '../../../../../src/widgets/explorables/zfs/expand-pool/game-view.ts';
-import { planCodec } from '../../../../../src/widgets/explorables/zfs/expand-pool/plan-link.ts';
-import { noteTexts, planFeedback } from '../../../../../src/widgets/explorables/zfs/expand-pool/plan-text.ts';
+import { runSync } from '#course/base/task.ts';
+import { type Change, plannedChange, taskOf } from '#course/models/expand-pool/change.ts';
+import { positionOf } from '#course/models/expand-pool/game.ts';
+import { planLayout } from '#course/models/expand-pool/plan.ts';
+import { type PlanRequest, puzzles } from '#course/models/expand-pool/plan-request.ts';
+import { gameViewOf } from '#widgets/explorables/zfs/expand-pool/game-view.ts';
+import { planCodec } from '#widgets/explorables/zfs/expand-pool/plan-link.ts';
+import { noteTexts, planFeedback } from '#widgets/explorables/zfs/expand-pool/plan-text.ts';
 import { testSeed } from '../../../../seed.ts';
 import { planOf } from '../../../course/models/expand-pool/planned.ts';
 import { detailsOn } from '../../../widgets/explorables/zfs/expand-pool/opened-tool.ts';

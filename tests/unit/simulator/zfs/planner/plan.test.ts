@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { planPool } from '../../../../../src/simulator/zfs/planner/plan.ts';
-import type { PlanTask, PlanVdev } from '../../../../../src/simulator/zfs/planner/task.ts';
-import type { Layout } from '../../../../../src/simulator/zfs/vdev/layout.ts';
+import { planPool } from '#simulator/zfs/planner/plan.ts';
+import type { PlanTask, PlanVdev } from '#simulator/zfs/planner/task.ts';
+import type { Layout } from '#simulator/zfs/vdev/layout.ts';
 
 const [TB4, TB8] = [4_000_787_030_016, 8_001_563_222_016];
 const MIRROR: Layout = { type: 'mirror' };

@@ -1,14 +1,9 @@
 /** Random requests for the pool planner, whose targets resemble the start so that many can be reached. */
 import * as fc from 'fast-check';
-import type { PlanRequest } from '../../../../../src/course/models/expand-pool/plan-request.ts';
-import { diskCatalogue } from '../../../../../src/course/models/pool-setup/design.ts';
-import { byPurpose } from '../../../../../src/course/models/pool-setup/purpose.ts';
-import {
-  diskCount,
-  diskRow,
-  sizesOf,
-  type VdevRow,
-} from '../../../../../src/course/models/pool-setup/rows.ts';
+import type { PlanRequest } from '#course/models/expand-pool/plan-request.ts';
+import { diskCatalogue } from '#course/models/pool-setup/design.ts';
+import { byPurpose } from '#course/models/pool-setup/purpose.ts';
+import { diskCount, diskRow, sizesOf, type VdevRow } from '#course/models/pool-setup/rows.ts';
 
 /** Larger pools only make the tests slower. */
 const MAX_DISKS = 24;

@@ -1,22 +1,18 @@
 /** Types the planner's commands into the simulated shell, on a pool with default properties. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { replayGame } from '../../../../../src/course/models/expand-pool/game.ts';
-import {
-  type PlanRequest,
-  puzzleNames,
-  puzzles,
-} from '../../../../../src/course/models/expand-pool/plan-request.ts';
-import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
-import { isLarger } from '../../../../../src/simulator/zfs/planner/disk-choice.ts';
-import { layoutKeyword, vdevName as plannedName } from '../../../../../src/simulator/zfs/planner/format.ts';
-import { listedBytes as shownBytes } from '../../../../../src/simulator/zfs/planner/space.ts';
-import { diskSizes, purposeOf } from '../../../../../src/simulator/zfs/planner/state.ts';
-import type { PlanVdev, ReachedVdev } from '../../../../../src/simulator/zfs/planner/task.ts';
-import { poolByName } from '../../../../../src/simulator/zfs/pool-state.ts';
-import { pathName, vdevName } from '../../../../../src/simulator/zfs/vdev/names.ts';
-import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
-import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/expand-pool/Details.tsx';
+import { replayGame } from '#course/models/expand-pool/game.ts';
+import { type PlanRequest, puzzleNames, puzzles } from '#course/models/expand-pool/plan-request.ts';
+import { zfsSandboxName } from '#simulator/scenarios/zfs-sandbox-name.ts';
+import { isLarger } from '#simulator/zfs/planner/disk-choice.ts';
+import { layoutKeyword, vdevName as plannedName } from '#simulator/zfs/planner/format.ts';
+import { listedBytes as shownBytes } from '#simulator/zfs/planner/space.ts';
+import { diskSizes, purposeOf } from '#simulator/zfs/planner/state.ts';
+import type { PlanVdev, ReachedVdev } from '#simulator/zfs/planner/task.ts';
+import { poolByName } from '#simulator/zfs/pool-state.ts';
+import { pathName, vdevName } from '#simulator/zfs/vdev/names.ts';
+import { leavesOf, liveTopLevels } from '#simulator/zfs/vdev/tree.ts';
+import { sandboxStart } from '#widgets/explorables/zfs/expand-pool/Details.tsx';
 import { testSeed } from '../../../../seed.ts';
 import { type Planned, planOf } from '../../../course/models/expand-pool/planned.ts';
 import { Console } from '../../../shell/programs/system/console.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { clearErrors } from '../../../../../src/simulator/zfs/pool/clear.ts';
-import { detachDevice } from '../../../../../src/simulator/zfs/pool/detach.ts';
-import { bringOnline, forceFault, takeOffline } from '../../../../../src/simulator/zfs/pool/device-states.ts';
-import { removeDevice } from '../../../../../src/simulator/zfs/pool/remove.ts';
-import { livePoolSpace } from '../../../../../src/simulator/zfs/space/space.ts';
+import { clearErrors } from '#simulator/zfs/pool/clear.ts';
+import { detachDevice } from '#simulator/zfs/pool/detach.ts';
+import { bringOnline, forceFault, takeOffline } from '#simulator/zfs/pool/device-states.ts';
+import { removeDevice } from '#simulator/zfs/pool/remove.ts';
+import { livePoolSpace } from '#simulator/zfs/space/space.ts';
 import { HOST, ruleOf, ZfsTestHost } from './test-host.ts';
 
 function hostWithPool(vdevs: string, properties?: Record<string, string>): ZfsTestHost {

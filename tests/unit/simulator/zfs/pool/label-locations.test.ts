@@ -1,14 +1,14 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { BlockDevice } from '../../../../../src/simulator/os/disks/block-devices.ts';
+import type { BlockDevice } from '#simulator/os/disks/block-devices.ts';
 import {
   eraseLabelOn,
   labelOn,
   labelRanges,
   loseLabels,
   putLabel,
-} from '../../../../../src/simulator/zfs/pool/label-copies.ts';
-import { emptyZfsHost } from '../../../../../src/simulator/zfs/subsystem.ts';
+} from '#simulator/zfs/pool/label-copies.ts';
+import { emptyZfsHost } from '#simulator/zfs/subsystem.ts';
 
 const MIB = 1024 ** 2;
 const GIB = 1024 ** 3;

@@ -1,25 +1,25 @@
 /** Test fixture: a simulated host with 26 disks, for calling pool operations without a shell. */
 import * as z from 'zod/mini';
-import { clusterSubsystems, type World } from '../../../../../src/simulator/cluster.ts';
-import { plugDisk, pullDisk } from '../../../../../src/simulator/hardware/disks.ts';
-import { createEngine } from '../../../../../src/simulator/kernel/engine.ts';
-import type { Context, Subsystem } from '../../../../../src/simulator/kernel/types.ts';
-import { newFeatures } from '../../../../../src/simulator/zfs/features.ts';
-import { addVdevs } from '../../../../../src/simulator/zfs/pool/add.ts';
-import { attachDevice } from '../../../../../src/simulator/zfs/pool/attach.ts';
-import { createPool } from '../../../../../src/simulator/zfs/pool/create.ts';
-import type { PoolResult } from '../../../../../src/simulator/zfs/pool/refusal.ts';
-import { poolByName } from '../../../../../src/simulator/zfs/pool-state.ts';
-import type { OpenZfsVersion, Pool } from '../../../../../src/simulator/zfs/types.ts';
-import type { Layout } from '../../../../../src/simulator/zfs/vdev/layout.ts';
-import { pathName, vdevName } from '../../../../../src/simulator/zfs/vdev/names.ts';
-import type { VdevSpec } from '../../../../../src/simulator/zfs/vdev/spec.ts';
-import { vdevHealth } from '../../../../../src/simulator/zfs/vdev/state.ts';
-import { isTopLevel } from '../../../../../src/simulator/zfs/vdev/tree.ts';
-import type { Vdev } from '../../../../../src/simulator/zfs/vdev/types.ts';
+import { clusterSubsystems, type World } from '#simulator/cluster.ts';
+import { plugDisk, pullDisk } from '#simulator/hardware/disks.ts';
+import { createEngine } from '#simulator/kernel/engine.ts';
+import type { Context, Subsystem } from '#simulator/kernel/types.ts';
+import { newFeatures } from '#simulator/zfs/features.ts';
+import { addVdevs } from '#simulator/zfs/pool/add.ts';
+import { attachDevice } from '#simulator/zfs/pool/attach.ts';
+import { createPool } from '#simulator/zfs/pool/create.ts';
+import type { PoolResult } from '#simulator/zfs/pool/refusal.ts';
+import { poolByName } from '#simulator/zfs/pool-state.ts';
+import type { OpenZfsVersion, Pool } from '#simulator/zfs/types.ts';
+import type { Layout } from '#simulator/zfs/vdev/layout.ts';
+import { pathName, vdevName } from '#simulator/zfs/vdev/names.ts';
+import type { VdevSpec } from '#simulator/zfs/vdev/spec.ts';
+import { vdevHealth } from '#simulator/zfs/vdev/state.ts';
+import { isTopLevel } from '#simulator/zfs/vdev/tree.ts';
+import type { Vdev } from '#simulator/zfs/vdev/types.ts';
 import { bootedWorld } from '../../../support/booted-world.ts';
 
-declare module '../../../../../src/simulator/kernel/types.ts' {
+declare module '#simulator/kernel/types.ts' {
   interface InputMap {
     'bench.act': Record<never, never>;
   }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { meanFragmentation } from '../../../../../src/simulator/zfs/space/fragmentation.ts';
-import { poolRawSpace, topLevelSpace } from '../../../../../src/simulator/zfs/space/space.ts';
-import { liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
+import { meanFragmentation } from '#simulator/zfs/space/fragmentation.ts';
+import { poolRawSpace, topLevelSpace } from '#simulator/zfs/space/space.ts';
+import { liveTopLevels } from '#simulator/zfs/vdev/tree.ts';
 import { PoolFixture } from '../pool-fixture.ts';
 
 const KIB = 1024;

@@ -1,7 +1,7 @@
 /** A pool that a runaway program has filled. */
 import { describe, expect, it } from 'vitest';
-import { poolByName } from '../../../../../src/simulator/zfs/pool-state.ts';
-import { isFullPool } from '../../../../../src/simulator/zfs/space/full-pool.ts';
+import { poolByName } from '#simulator/zfs/pool-state.ts';
+import { isFullPool } from '#simulator/zfs/space/full-pool.ts';
 import { Console } from '../../../shell/programs/system/console.ts';
 
 function pairWithPool() {

@@ -1,10 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fragmentation, meanFragmentation } from '../../../../../src/simulator/zfs/space/fragmentation.ts';
-import {
-  isHeavier,
-  segmentWeight,
-  shouldSwitchMetaslab,
-} from '../../../../../src/simulator/zfs/space/metaslab-weight.ts';
+import { fragmentation, meanFragmentation } from '#simulator/zfs/space/fragmentation.ts';
+import { isHeavier, segmentWeight, shouldSwitchMetaslab } from '#simulator/zfs/space/metaslab-weight.ts';
 import { MIB } from '../vdevs.ts';
 
 const free = (...sizes: number[]) => {

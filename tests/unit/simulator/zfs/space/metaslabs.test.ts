@@ -1,11 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  metaslabBytes,
-  metaslabsOf,
-  topLevelBytes,
-} from '../../../../../src/simulator/zfs/space/metaslabs.ts';
-import { leafBytes, wholeDiskBytes } from '../../../../../src/simulator/zfs/vdev/device.ts';
+import { metaslabBytes, metaslabsOf, topLevelBytes } from '#simulator/zfs/space/metaslabs.ts';
+import { leafBytes, wholeDiskBytes } from '#simulator/zfs/vdev/device.ts';
 import { anyVdev, diskVdev, GIB, MIB, vdevOf } from '../vdevs.ts';
 
 const single = { type: 'disk' } as const;

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { allocatedBytes, blockAllocation } from '../../../../../src/simulator/zfs/space/allocation.ts';
-import { occupiedSpace } from '../../../../../src/simulator/zfs/space/occupied.ts';
-import { thickReservation } from '../../../../../src/simulator/zfs/space/reservation.ts';
+import { allocatedBytes, blockAllocation } from '#simulator/zfs/space/allocation.ts';
+import { occupiedSpace } from '#simulator/zfs/space/occupied.ts';
+import { thickReservation } from '#simulator/zfs/space/reservation.ts';
 import { anyVdev, GIB, KIB, vdevOf } from '../vdevs.ts';
 
 const raidz2 = vdevOf({ type: 'raidz', parity: 2 }, 6, GIB);

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { deflatedBytes, deflateRatio } from '../../../../../src/simulator/zfs/space/allocation.ts';
-import { metaslabsOf } from '../../../../../src/simulator/zfs/space/metaslabs.ts';
-import { poolSpace, slopBytes } from '../../../../../src/simulator/zfs/space/pool-space.ts';
-import type { Layout } from '../../../../../src/simulator/zfs/vdev/layout.ts';
+import { deflatedBytes, deflateRatio } from '#simulator/zfs/space/allocation.ts';
+import { metaslabsOf } from '#simulator/zfs/space/metaslabs.ts';
+import { poolSpace, slopBytes } from '#simulator/zfs/space/pool-space.ts';
+import type { Layout } from '#simulator/zfs/vdev/layout.ts';
 import { anyVdev, diskVdev, GIB, MIB, vdevOf } from '../vdevs.ts';
 
 const TIB = 1024 * GIB;

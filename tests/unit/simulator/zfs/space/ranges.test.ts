@@ -6,7 +6,7 @@ import {
   normaliseRanges,
   subtractRanges,
   uniteRanges,
-} from '../../../../../src/simulator/zfs/space/ranges.ts';
+} from '#simulator/zfs/space/ranges.ts';
 
 const sets = fc.array(
   fc.tuple(fc.nat(60), fc.nat(12)).map(([from, length]) => ({ from, to: from + length })),

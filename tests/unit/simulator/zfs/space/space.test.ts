@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { datasetSpace } from '../../../../../src/simulator/zfs/space/dataset-space.ts';
-import { livePoolSpace, poolRawSpace, topLevelSpace } from '../../../../../src/simulator/zfs/space/space.ts';
-import { snapshotUsed } from '../../../../../src/simulator/zfs/space/tree-space.ts';
-import { usedSpace } from '../../../../../src/simulator/zfs/space/used-space.ts';
-import { discardOpenGroup } from '../../../../../src/simulator/zfs/txg.ts';
-import { liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
+import { datasetSpace } from '#simulator/zfs/space/dataset-space.ts';
+import { livePoolSpace, poolRawSpace, topLevelSpace } from '#simulator/zfs/space/space.ts';
+import { snapshotUsed } from '#simulator/zfs/space/tree-space.ts';
+import { usedSpace } from '#simulator/zfs/space/used-space.ts';
+import { discardOpenGroup } from '#simulator/zfs/txg.ts';
+import { liveTopLevels } from '#simulator/zfs/vdev/tree.ts';
 import { PoolFixture, type VdevShapeName } from '../pool-fixture.ts';
 
 const MIB = 1024 * 1024;

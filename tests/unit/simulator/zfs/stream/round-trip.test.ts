@@ -1,23 +1,18 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  byteLength,
-  randomContent,
-  repeatedContent,
-  sliceContent,
-} from '../../../../../src/simulator/os/files/content.ts';
-import { createDataset } from '../../../../../src/simulator/zfs/dataset/create.ts';
-import { destroySnapshots } from '../../../../../src/simulator/zfs/dataset/destroy.ts';
-import { zfsFileSystem } from '../../../../../src/simulator/zfs/dataset/file-system.ts';
-import { datasetNamed, snapshotOf } from '../../../../../src/simulator/zfs/dataset/lookup.ts';
-import { takeSnapshots } from '../../../../../src/simulator/zfs/dataset/snapshot.ts';
-import { datasetSpace } from '../../../../../src/simulator/zfs/space/dataset-space.ts';
-import { livePoolSpace } from '../../../../../src/simulator/zfs/space/space.ts';
-import { readToken } from '../../../../../src/simulator/zfs/stream/read-token.ts';
-import { type ReceiveRequest, receiveStream } from '../../../../../src/simulator/zfs/stream/receive.ts';
-import { resolveResumeToken } from '../../../../../src/simulator/zfs/stream/resume.ts';
-import { type SendSource, sendSnapshot } from '../../../../../src/simulator/zfs/stream/send.ts';
-import { syncPool } from '../../../../../src/simulator/zfs/txg.ts';
+import { byteLength, randomContent, repeatedContent, sliceContent } from '#simulator/os/files/content.ts';
+import { createDataset } from '#simulator/zfs/dataset/create.ts';
+import { destroySnapshots } from '#simulator/zfs/dataset/destroy.ts';
+import { zfsFileSystem } from '#simulator/zfs/dataset/file-system.ts';
+import { datasetNamed, snapshotOf } from '#simulator/zfs/dataset/lookup.ts';
+import { takeSnapshots } from '#simulator/zfs/dataset/snapshot.ts';
+import { datasetSpace } from '#simulator/zfs/space/dataset-space.ts';
+import { livePoolSpace } from '#simulator/zfs/space/space.ts';
+import { readToken } from '#simulator/zfs/stream/read-token.ts';
+import { type ReceiveRequest, receiveStream } from '#simulator/zfs/stream/receive.ts';
+import { resolveResumeToken } from '#simulator/zfs/stream/resume.ts';
+import { type SendSource, sendSnapshot } from '#simulator/zfs/stream/send.ts';
+import { syncPool } from '#simulator/zfs/txg.ts';
 import { dataset, HOST, PoolFixture } from '../pool-fixture.ts';
 
 const KIB = 1024;

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { overridableText, specErrorText } from '../../../../../src/shell/programs/zpool/spec-text.ts';
-import { parseVdevSpecs } from '../../../../../src/simulator/zfs/vdev/parse-vdev-spec.ts';
-import { replicationRefusals } from '../../../../../src/simulator/zfs/vdev/replication-level.ts';
+import { overridableText, specErrorText } from '#shell/programs/zpool/spec-text.ts';
+import { parseVdevSpecs } from '#simulator/zfs/vdev/parse-vdev-spec.ts';
+import { replicationRefusals } from '#simulator/zfs/vdev/replication-level.ts';
 
 interface Step {
   readonly cmd: string;

@@ -1,10 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  type RaidzBlock,
-  raidzAllocation,
-  raidzSectors,
-} from '../../../../../src/simulator/zfs/vdev/raidz.ts';
+import { type RaidzBlock, raidzAllocation, raidzSectors } from '#simulator/zfs/vdev/raidz.ts';
 
 const KIB = 1024;
 const block = (parity: number, disks: number, kib: number): RaidzBlock => ({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Layout } from '../../../../../src/simulator/zfs/vdev/layout.ts';
-import { replicationRefusals } from '../../../../../src/simulator/zfs/vdev/replication-level.ts';
+import type { Layout } from '#simulator/zfs/vdev/layout.ts';
+import { replicationRefusals } from '#simulator/zfs/vdev/replication-level.ts';
 
 const GIB = 1024 ** 3;
 const draid: Layout = { type: 'draid', parity: 2, data: 4, spares: 1 };

@@ -5,7 +5,7 @@ import {
   survivalOf,
   type Tolerance,
   toleratedFailures,
-} from '../../../../../src/simulator/zfs/vdev/survival.ts';
+} from '#simulator/zfs/vdev/survival.ts';
 
 const mirrors = (count: number, ways = 2): Tolerance[] =>
   Array.from({ length: count }, () => ({ disks: ways, tolerated: ways - 1 }));

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { openCluster } from '../../../../../src/course/how-to/clusters.ts';
-import { GUEST_WORDS, type GuestType } from '../../../../../src/course/how-to/names.ts';
-import { fillText } from '../../../../../src/course/how-to/template.ts';
-import { LANGUAGES, type Lang } from '../../../../../src/i18n/language.ts';
-import { clickTemplate, isVmOnly } from '../../../../../src/site/how-to/entries/click-template.ts';
-import { runContext } from '../../../../../src/site/how-to/files.ts';
-import { clickLines } from '../../../../../src/site/sessions/click-lines.ts';
+import { openCluster } from '#course/how-to/clusters.ts';
+import { GUEST_WORDS, type GuestType } from '#course/how-to/names.ts';
+import { fillText } from '#course/how-to/template.ts';
+import { LANGUAGES, type Lang } from '#i18n/language.ts';
+import { clickTemplate, isVmOnly } from '#site/how-to/entries/click-template.ts';
+import { runContext } from '#site/how-to/files.ts';
+import { clickLines } from '#site/sessions/click-lines.ts';
 
 const { matrix } = runContext();
 const EXAMPLE = {

@@ -1,7 +1,7 @@
 /** One incident across guides, tabs and days, and the plan beside it. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { guideState } from '../../../../../src/course/how-to/state.ts';
-import { NameForm } from '../../../../../src/site/how-to/entries/form.ts';
+import { guideState } from '#course/how-to/state.ts';
+import { NameForm } from '#site/how-to/entries/form.ts';
 import { ALL_ANSWERS, SAMPLE, setupOf } from '../../../course/how-to/sample-page.ts';
 
 const PAGES = {

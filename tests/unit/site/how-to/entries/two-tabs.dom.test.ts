@@ -1,6 +1,6 @@
 /** An incident in two tabs, which share `localStorage` and have a `sessionStorage` each. */
 import { expect, it, vi } from 'vitest';
-import { NameForm } from '../../../../../src/site/how-to/entries/form.ts';
+import { NameForm } from '#site/how-to/entries/form.ts';
 import { setupOf } from '../../../course/how-to/sample-page.ts';
 
 const load = () => new NameForm(setupOf('sample'), '/how-to/sample/');

@@ -3,8 +3,8 @@ import {
   initialInputMode,
   saveTalkInputMode,
   talkInputMode,
-} from '../../../../../src/widgets/activities/demo/demo-input-mode.ts';
-import { chooseInputMode, inputMode } from '../../../../../src/widgets/workbench/input-mode.ts';
+} from '#widgets/activities/demo/demo-input-mode.ts';
+import { chooseInputMode, inputMode } from '#widgets/workbench/input-mode.ts';
 
 beforeEach(() => {
   const stored = new Map<string, string>();

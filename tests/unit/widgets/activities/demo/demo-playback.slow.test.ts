@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { fingerprintOf } from '../../../../../src/course/base/fingerprint.ts';
-import { tabOf } from '../../../../../src/course/web-interface/browser.ts';
-import { loadExercise } from '../../../../../src/site/exercises/index.ts';
-import '../../../../../src/widgets/activities/demo/click-mode.tsx';
-import { initialInputMode } from '../../../../../src/widgets/activities/demo/demo-input-mode.ts';
-import { DemoPlayback } from '../../../../../src/widgets/activities/demo/demo-playback.ts';
-import { shownIndex, showsResult } from '../../../../../src/widgets/activities/demo/model.ts';
-import { browserOf, showTab } from '../../../../../src/widgets/workbench/browser.ts';
-import '../../../../../src/widgets/workbench/browser-view/index.ts';
-import { yieldToPage } from '../../../../../src/widgets/workbench/scene/script-target.ts';
-import { TerminalController } from '../../../../../src/widgets/workbench/terminal/terminal-controller.ts';
+import { fingerprintOf } from '#course/base/fingerprint.ts';
+import { tabOf } from '#course/web-interface/browser.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import '#widgets/activities/demo/click-mode.tsx';
+import { initialInputMode } from '#widgets/activities/demo/demo-input-mode.ts';
+import { DemoPlayback } from '#widgets/activities/demo/demo-playback.ts';
+import { shownIndex, showsResult } from '#widgets/activities/demo/model.ts';
+import { browserOf, showTab } from '#widgets/workbench/browser.ts';
+import '#widgets/workbench/browser-view/index.ts';
+import { yieldToPage } from '#widgets/workbench/scene/script-target.ts';
+import { TerminalController } from '#widgets/workbench/terminal/terminal-controller.ts';
 import { fieldsOf, samplesOf } from '../../../../released/samples.ts';
 import { openScene } from '../../workbench/scene/open-scene.ts';
 

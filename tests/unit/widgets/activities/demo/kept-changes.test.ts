@@ -1,11 +1,11 @@
 import { describe, expect, it, vi } from 'vitest';
-import { loadExercise } from '../../../../../src/site/exercises/index.ts';
-import { DemoPlayback } from '../../../../../src/widgets/activities/demo/demo-playback.ts';
-import { noticeOf } from '../../../../../src/widgets/activities/demo/model.ts';
-import { demoTexts } from '../../../../../src/widgets/activities/demo/texts.ts';
-import { clusterView } from '../../../../../src/widgets/workbench/picture/model/index.ts';
-import { yieldToPage } from '../../../../../src/widgets/workbench/scene/script-target.ts';
-import { TerminalController } from '../../../../../src/widgets/workbench/terminal/terminal-controller.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { DemoPlayback } from '#widgets/activities/demo/demo-playback.ts';
+import { noticeOf } from '#widgets/activities/demo/model.ts';
+import { demoTexts } from '#widgets/activities/demo/texts.ts';
+import { clusterView } from '#widgets/workbench/picture/model/index.ts';
+import { yieldToPage } from '#widgets/workbench/scene/script-target.ts';
+import { TerminalController } from '#widgets/workbench/terminal/terminal-controller.ts';
 import { openScene } from '../../workbench/scene/open-scene.ts';
 
 const { steps } = await loadExercise('live-demo');

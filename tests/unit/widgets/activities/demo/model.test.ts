@@ -1,10 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  NOT_LOADED_STATUS,
-  noticeOf,
-  type PlaybackStatus,
-} from '../../../../../src/widgets/activities/demo/model.ts';
-import { demoTexts } from '../../../../../src/widgets/activities/demo/texts.ts';
+import { NOT_LOADED_STATUS, noticeOf, type PlaybackStatus } from '#widgets/activities/demo/model.ts';
+import { demoTexts } from '#widgets/activities/demo/texts.ts';
 
 const play = (change: Partial<PlaybackStatus>): PlaybackStatus => ({ ...NOT_LOADED_STATUS, ...change });
 

@@ -1,21 +1,16 @@
 import lists from 'virtual:exercise-demo-lists';
 import { expect, it } from 'vitest';
-import { playingOrder } from '../../../../../src/course/demo/plan.ts';
-import { loadExercise } from '../../../../../src/site/exercises/index.ts';
-import { NOT_LOADED_STATUS } from '../../../../../src/widgets/activities/demo/model.ts';
+import { playingOrder } from '#course/demo/plan.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { NOT_LOADED_STATUS } from '#widgets/activities/demo/model.ts';
 import {
   isDamagedOpening,
   openingFields,
   openingOf,
   planOfVersion,
   versionOf,
-} from '../../../../../src/widgets/activities/demo/opening.ts';
-import {
-  chaptersOf,
-  outlineOf,
-  shownSteps,
-  targetAfterKey,
-} from '../../../../../src/widgets/activities/demo/outline.ts';
+} from '#widgets/activities/demo/opening.ts';
+import { chaptersOf, outlineOf, shownSteps, targetAfterKey } from '#widgets/activities/demo/outline.ts';
 
 const outline = outlineOf((await loadExercise('live-demo', 'en')).steps);
 const short = shownSteps(outline, playingOrder(outline, planOfVersion('short')));

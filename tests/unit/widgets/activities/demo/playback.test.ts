@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { loadExercise } from '../../../../../src/site/exercises/index.ts';
-import { DemoPlayback } from '../../../../../src/widgets/activities/demo/demo-playback.ts';
-import { isLoading, shownIndex } from '../../../../../src/widgets/activities/demo/model.ts';
-import { PlaybackControls } from '../../../../../src/widgets/activities/demo/playback-controls.ts';
-import { yieldToPage } from '../../../../../src/widgets/workbench/scene/script-target.ts';
-import { TerminalController } from '../../../../../src/widgets/workbench/terminal/terminal-controller.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { DemoPlayback } from '#widgets/activities/demo/demo-playback.ts';
+import { isLoading, shownIndex } from '#widgets/activities/demo/model.ts';
+import { PlaybackControls } from '#widgets/activities/demo/playback-controls.ts';
+import { yieldToPage } from '#widgets/workbench/scene/script-target.ts';
+import { TerminalController } from '#widgets/workbench/terminal/terminal-controller.ts';
 import { openScene } from '../../workbench/scene/open-scene.ts';
 
 const { steps: script } = await loadExercise('live-demo', 'de');

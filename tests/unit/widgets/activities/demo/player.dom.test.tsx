@@ -1,8 +1,8 @@
 import { fireEvent } from '@testing-library/preact/pure';
 import { expect, it, vi } from 'vitest';
-import { loadExercise } from '../../../../../src/site/exercises/index.ts';
-import Demo from '../../../../../src/widgets/activities/demo/Demo.tsx';
-import { outlineOf } from '../../../../../src/widgets/activities/demo/outline.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import Demo from '#widgets/activities/demo/Demo.tsx';
+import { outlineOf } from '#widgets/activities/demo/outline.ts';
 import {
   fill,
   find,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { loadExercise } from '../../../../../src/site/exercises/index.ts';
-import { DemoPlayback } from '../../../../../src/widgets/activities/demo/demo-playback.ts';
-import { shownIndex } from '../../../../../src/widgets/activities/demo/model.ts';
-import { yieldToPage } from '../../../../../src/widgets/workbench/scene/script-target.ts';
-import { TerminalController } from '../../../../../src/widgets/workbench/terminal/terminal-controller.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { DemoPlayback } from '#widgets/activities/demo/demo-playback.ts';
+import { shownIndex } from '#widgets/activities/demo/model.ts';
+import { yieldToPage } from '#widgets/workbench/scene/script-target.ts';
+import { TerminalController } from '#widgets/workbench/terminal/terminal-controller.ts';
 import { openScene } from '../../workbench/scene/open-scene.ts';
 
 const steps = (await loadExercise('live-demo')).steps.slice(0, 5);

@@ -1,12 +1,12 @@
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { unpackStep } from '../../../../../src/course/demo/prepared-step.ts';
-import { measurePowerCut } from '../../../../../src/course/exercise/facts/power-cut.ts';
-import { loadExercise } from '../../../../../src/site/exercises/index.ts';
-import { preparedDemo } from '../../../../../src/site/worlds/demo-steps.ts';
-import { readingMs } from '../../../../../src/widgets/activities/demo/playing-time.ts';
-import { shopView } from '../../../../../src/widgets/activities/demo/shop-view.ts';
-import { stepFileName } from '../../../../../src/widgets/activities/demo/step-files.ts';
+import { unpackStep } from '#course/demo/prepared-step.ts';
+import { measurePowerCut } from '#course/exercise/facts/power-cut.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { preparedDemo } from '#site/worlds/demo-steps.ts';
+import { readingMs } from '#widgets/activities/demo/playing-time.ts';
+import { shopView } from '#widgets/activities/demo/shop-view.ts';
+import { stepFileName } from '#widgets/activities/demo/step-files.ts';
 
 const { steps } = await loadExercise('live-demo', 'en');
 const indexOf = (id: string) => steps.findIndex((step) => step.id === id);

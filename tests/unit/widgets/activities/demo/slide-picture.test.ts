@@ -1,9 +1,6 @@
 import { expect, it } from 'vitest';
-import {
-  phasesOnSlide,
-  withoutPastDowntime,
-} from '../../../../../src/widgets/activities/demo/slide-picture.ts';
-import { phasesOf } from '../../../../../src/widgets/workbench/timeline/phases.ts';
+import { phasesOnSlide, withoutPastDowntime } from '#widgets/activities/demo/slide-picture.ts';
+import { phasesOf } from '#widgets/workbench/timeline/phases.ts';
 
 const STEP_MS = 60_000;
 

@@ -1,26 +1,21 @@
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it, vi } from 'vitest';
-import { fingerprintOf } from '../../../../../src/course/base/fingerprint.ts';
-import { loadExercise } from '../../../../../src/site/exercises/index.ts';
-import { preparedDemo } from '../../../../../src/site/worlds/demo-steps.ts';
-import '../../../../../src/widgets/activities/demo/click-mode.tsx';
-import { DemoPlayback } from '../../../../../src/widgets/activities/demo/demo-playback.ts';
-import { isLoading, shownIndex } from '../../../../../src/widgets/activities/demo/model.ts';
-import { planOfVersion } from '../../../../../src/widgets/activities/demo/opening.ts';
-import { shownSteps } from '../../../../../src/widgets/activities/demo/outline.ts';
-import { PlaybackControls } from '../../../../../src/widgets/activities/demo/playback-controls.ts';
-import { withoutPastDowntime } from '../../../../../src/widgets/activities/demo/slide-picture.ts';
-import {
-  elapsedMs,
-  lengthMs,
-  targetAt,
-  timelineOf,
-} from '../../../../../src/widgets/activities/demo/timeline.ts';
-import '../../../../../src/widgets/workbench/browser-view/index.ts';
-import type { InputMode } from '../../../../../src/widgets/workbench/input-mode.ts';
-import { clusterView } from '../../../../../src/widgets/workbench/picture/model/index.ts';
-import { yieldToPage } from '../../../../../src/widgets/workbench/scene/script-target.ts';
-import { TerminalController } from '../../../../../src/widgets/workbench/terminal/terminal-controller.ts';
+import { fingerprintOf } from '#course/base/fingerprint.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { preparedDemo } from '#site/worlds/demo-steps.ts';
+import '#widgets/activities/demo/click-mode.tsx';
+import { DemoPlayback } from '#widgets/activities/demo/demo-playback.ts';
+import { isLoading, shownIndex } from '#widgets/activities/demo/model.ts';
+import { planOfVersion } from '#widgets/activities/demo/opening.ts';
+import { shownSteps } from '#widgets/activities/demo/outline.ts';
+import { PlaybackControls } from '#widgets/activities/demo/playback-controls.ts';
+import { withoutPastDowntime } from '#widgets/activities/demo/slide-picture.ts';
+import { elapsedMs, lengthMs, targetAt, timelineOf } from '#widgets/activities/demo/timeline.ts';
+import '#widgets/workbench/browser-view/index.ts';
+import type { InputMode } from '#widgets/workbench/input-mode.ts';
+import { clusterView } from '#widgets/workbench/picture/model/index.ts';
+import { yieldToPage } from '#widgets/workbench/scene/script-target.ts';
+import { TerminalController } from '#widgets/workbench/terminal/terminal-controller.ts';
 import { openScene } from '../../workbench/scene/open-scene.ts';
 
 vi.setConfig({ testTimeout: 120_000 });

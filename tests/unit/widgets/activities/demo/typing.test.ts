@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { DemoScreen } from '../../../../../src/widgets/activities/demo/screen.ts';
-import { TerminalController } from '../../../../../src/widgets/workbench/terminal/terminal-controller.ts';
+import { DemoScreen } from '#widgets/activities/demo/screen.ts';
+import { TerminalController } from '#widgets/workbench/terminal/terminal-controller.ts';
 import { openScene } from '../../workbench/scene/open-scene.ts';
 
 function durations(prefersReducedMotion: boolean): number[] {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { secondsToAnnounce } from '../../../../../src/widgets/activities/demo/wait-notice.ts';
+import { secondsToAnnounce } from '#widgets/activities/demo/wait-notice.ts';
 
 it.each([
   [4000, []],

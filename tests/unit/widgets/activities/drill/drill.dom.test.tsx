@@ -1,10 +1,10 @@
 /** A drill's ticket, help and debrief, in a whole workbench. */
 import { fireEvent } from '@testing-library/preact/pure';
 import { afterEach, expect, it } from 'vitest';
-import { caseNumberOf, parseCase } from '../../../../../src/course/drill/case-number.ts';
-import { namesOf } from '../../../../../src/course/exercise/ticket-names.ts';
-import { ticketSummaries } from '../../../../../src/site/exercises/tickets.ts';
-import Drill from '../../../../../src/widgets/activities/drill/Drill.tsx';
+import { caseNumberOf, parseCase } from '#course/drill/case-number.ts';
+import { namesOf } from '#course/exercise/ticket-names.ts';
+import { ticketSummaries } from '#site/exercises/tickets.ts';
+import Drill from '#widgets/activities/drill/Drill.tsx';
 import {
   chooseInMenu,
   click,

@@ -8,17 +8,17 @@ import {
   startPractical,
   submitWritten,
   withAttempt,
-} from '../../../../../src/course/exam/attempt.ts';
-import { drawExam } from '../../../../../src/course/exam/draw.ts';
-import { practicalStart } from '../../../../../src/course/exam/tasks.ts';
-import { byKey } from '../../../../../src/course/quiz/local-bank.ts';
-import { rightAnswer } from '../../../../../src/course/quiz/right-answer.ts';
-import { courseOutline } from '../../../../../src/site/course/progress-outline.ts';
-import { localBank } from '../../../../../src/site/quizzes/bank.ts';
-import Exam from '../../../../../src/widgets/activities/exam/Exam.tsx';
-import { importProgress, readImport } from '../../../../../src/widgets/study/progress/backup-actions.ts';
-import { localBackend } from '../../../../../src/widgets/ui/progress/backend.ts';
-import { ProgressStore, progressStore } from '../../../../../src/widgets/ui/progress/store.ts';
+} from '#course/exam/attempt.ts';
+import { drawExam } from '#course/exam/draw.ts';
+import { practicalStart } from '#course/exam/tasks.ts';
+import { byKey } from '#course/quiz/local-bank.ts';
+import { rightAnswer } from '#course/quiz/right-answer.ts';
+import { courseOutline } from '#site/course/progress-outline.ts';
+import { localBank } from '#site/quizzes/bank.ts';
+import Exam from '#widgets/activities/exam/Exam.tsx';
+import { importProgress, readImport } from '#widgets/study/progress/backup-actions.ts';
+import { localBackend } from '#widgets/ui/progress/backend.ts';
+import { ProgressStore, progressStore } from '#widgets/ui/progress/store.ts';
 import { stubChannels } from '../../../support/channels.ts';
 import {
   closePage,

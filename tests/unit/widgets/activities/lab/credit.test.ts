@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { labStatus, withLabEvent } from '../../../../../src/course/exercise/credit.ts';
-import { EMPTY_PROGRESS, withEntry } from '../../../../../src/course/progress/saved-progress.ts';
-import { loadExercise } from '../../../../../src/site/exercises/index.ts';
+import { labStatus, withLabEvent } from '#course/exercise/credit.ts';
+import { EMPTY_PROGRESS, withEntry } from '#course/progress/saved-progress.ts';
+import { loadExercise } from '#site/exercises/index.ts';
 import { type Learner, openLab } from '../../../labs/learner.ts';
 
 const lab = await loadExercise('LAB-02');

@@ -3,8 +3,8 @@
  * each kind in a browser; raise a limit only if that passes.
  */
 import { describe, expect, it } from 'vitest';
-import { specOf } from '../../../../../src/shell/on-demand.ts';
-import { labIds, loadExercise } from '../../../../../src/site/exercises/index.ts';
+import { specOf } from '#shell/on-demand.ts';
+import { labIds, loadExercise } from '#site/exercises/index.ts';
 import { firstStepLines, linesOf, openingTexts } from './task-pane-lines.ts';
 
 const lengthOf = (texts: readonly string[]) => Math.max(0, ...texts.map(({ length }) => length));

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { memberCount } from '../../../../../src/course/exercise/facts/cluster.ts';
-import { runAtOnce } from '../../../../../src/course/script/run.ts';
-import { loadExercise } from '../../../../../src/site/exercises/index.ts';
-import { quickSave } from '../../../../../src/widgets/workbench/scene/quick-save.ts';
+import { memberCount } from '#course/exercise/facts/cluster.ts';
+import { runAtOnce } from '#course/script/run.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { quickSave } from '#widgets/workbench/scene/quick-save.ts';
 import { type Learner, openLab } from '../../../labs/learner.ts';
 
 const [joinCluster, loseQuorum, healBitRot, askOtherNode] = await Promise.all(

@@ -1,7 +1,7 @@
-import { specOf } from '../../../../../src/shell/on-demand.ts';
-import { loadExercise } from '../../../../../src/site/exercises/index.ts';
-import { lessonLink, stepLessons } from '../../../../../src/site/labs/catalog.ts';
-import Lab from '../../../../../src/widgets/activities/lab/Lab.tsx';
+import { specOf } from '#shell/on-demand.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { lessonLink, stepLessons } from '#site/labs/catalog.ts';
+import Lab from '#widgets/activities/lab/Lab.tsx';
 import { newName, openPage, speedUp, untilText } from '../../workbench/page.tsx';
 
 /** Opens a lab at its first step. `name` is that of its cluster, and of its part in `hash`. */

@@ -1,7 +1,7 @@
 /** Labs with their guide, in a whole workbench. */
 import { fireEvent } from '@testing-library/preact/pure';
 import { afterEach, expect, it } from 'vitest';
-import { progressStore } from '../../../../../src/widgets/ui/progress/store.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 import { stubProperty } from '../../../support/dom.ts';
 import {
   click,

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
-import { tabOf } from '../../../../../src/course/web-interface/browser.ts';
-import { nextHelp, stepButtons } from '../../../../../src/widgets/activities/lab/next-move.ts';
-import { yieldToPage } from '../../../../../src/widgets/workbench/scene/script-target.ts';
+import { tabOf } from '#course/web-interface/browser.ts';
+import { nextHelp, stepButtons } from '#widgets/activities/lab/next-move.ts';
+import { yieldToPage } from '#widgets/workbench/scene/script-target.ts';
 import { openClickLab } from '../../../labs/click-learner.ts';
 import { openLab } from '../../../labs/learner.ts';
 

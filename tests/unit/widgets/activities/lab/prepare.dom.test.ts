@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import Lab from '../../../../../src/widgets/activities/lab/Lab.tsx';
+import Lab from '#widgets/activities/lab/Lab.tsx';
 import { stubProperty } from '../../../support/dom.ts';
 
 it('a lab reads its first view only when the page has arrived, whose script chooses it', async () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Steps } from '../../../../../src/widgets/activities/lab/Steps.tsx';
+import { Steps } from '#widgets/activities/lab/Steps.tsx';
 import { htmlIn } from '../../../support/language.ts';
 
 it.each([

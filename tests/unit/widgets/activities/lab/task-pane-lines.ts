@@ -1,5 +1,5 @@
 /** Estimates how much room a step's texts take in the guide. */
-import type { Exercise, Step } from '../../../../../src/course/exercise/exercise.ts';
+import type { Exercise, Step } from '#course/exercise/exercise.ts';
 
 /** About as many characters fit into a line. The last line of a text is half empty on average. */
 const LINE_LENGTH = 45;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { FailoverRun } from '../../../../../src/widgets/activities/landing/failover-run.ts';
-import { clusterView } from '../../../../../src/widgets/workbench/picture/model/index.ts';
+import { FailoverRun } from '#widgets/activities/landing/failover-run.ts';
+import { clusterView } from '#widgets/workbench/picture/model/index.ts';
 
 /** Presses the main button and lets the clock run until it stops. */
 function press(run: FailoverRun) {

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it, vi } from 'vitest';
-import { validateFiles } from '../../../../../src/course/make-exercise/validate-file.ts';
-import OwnExercises from '../../../../../src/widgets/activities/make-exercise/OwnExercises.tsx';
-import { ownExercises } from '../../../../../src/widgets/ui/files/document-store.ts';
+import { validateFiles } from '#course/make-exercise/validate-file.ts';
+import OwnExercises from '#widgets/activities/make-exercise/OwnExercises.tsx';
+import { ownExercises } from '#widgets/ui/files/document-store.ts';
 import { SHARED_DRILL, SHARED_PAPER_LAB } from '../../../course/exercise/shared-files.ts';
 import { chooseFiles } from '../../../support/choose-files.ts';
 import { agree, decline } from '../../../support/question.ts';

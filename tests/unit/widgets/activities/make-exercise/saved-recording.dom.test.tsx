@@ -1,20 +1,20 @@
 /** A trainer's unfinished recording in two tabs, with a full storage, and when another takes its place. */
 
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
 import {
   EMPTY_DRAFT,
   readDraft,
   readDraftRun,
   storeDraft,
   storeDraftRun,
-} from '../../../../../src/widgets/activities/make-exercise/draft.ts';
-import { Import } from '../../../../../src/widgets/activities/make-exercise/Import.tsx';
-import MakeExercise from '../../../../../src/widgets/activities/make-exercise/MakeExercise.tsx';
-import { MAKE_EXERCISE_SCENE } from '../../../../../src/widgets/activities/make-exercise/useDraft.ts';
-import { fragmentTo } from '../../../../../src/widgets/ui/frame/fragment.ts';
-import { ownerships } from '../../../../../src/widgets/workbench/scene/owner.ts';
-import { openScene } from '../../../../../src/widgets/workbench/scene/page-scenes.ts';
+} from '#widgets/activities/make-exercise/draft.ts';
+import { Import } from '#widgets/activities/make-exercise/Import.tsx';
+import MakeExercise from '#widgets/activities/make-exercise/MakeExercise.tsx';
+import { MAKE_EXERCISE_SCENE } from '#widgets/activities/make-exercise/useDraft.ts';
+import { fragmentTo } from '#widgets/ui/frame/fragment.ts';
+import { ownerships } from '#widgets/workbench/scene/owner.ts';
+import { openScene } from '#widgets/workbench/scene/page-scenes.ts';
 import { stubChannels } from '../../../support/channels.ts';
 import { chooseFiles } from '../../../support/choose-files.ts';
 import { inLanguage } from '../../../support/language.ts';

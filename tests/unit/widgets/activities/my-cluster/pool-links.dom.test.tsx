@@ -1,10 +1,10 @@
 import { cleanup, fireEvent, render, within } from '@testing-library/preact/pure';
 import { expect, it } from 'vitest';
-import { EXAMPLE } from '../../../../../src/widgets/activities/my-cluster/example.ts';
-import { NodeCards } from '../../../../../src/widgets/activities/my-cluster/NodeCards.tsx';
-import { poolFragments } from '../../../../../src/widgets/activities/my-cluster/pool-links.ts';
-import CapacityCalculator from '../../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
-import { adoptParts } from '../../../../../src/widgets/ui/frame/address.ts';
+import { EXAMPLE } from '#widgets/activities/my-cluster/example.ts';
+import { NodeCards } from '#widgets/activities/my-cluster/NodeCards.tsx';
+import { poolFragments } from '#widgets/activities/my-cluster/pool-links.ts';
+import CapacityCalculator from '#widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
+import { adoptParts } from '#widgets/ui/frame/address.ts';
 import { clusterOf } from '../../../my-cluster/support.ts';
 import { inLanguage } from '../../../support/language.ts';
 import { open } from '../../explorables/zfs/expand-pool/pasting.tsx';

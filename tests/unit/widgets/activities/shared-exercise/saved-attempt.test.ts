@@ -1,22 +1,16 @@
 /** The attempt saved by a task's page contains everything that grading needs. */
 import { describe, expect, it } from 'vitest';
-import { runStatusOf, runWorkOf } from '../../../../../src/course/assignment/run-work.ts';
-import { runSync } from '../../../../../src/course/base/task.ts';
-import {
-  bindStandalone,
-  readStandaloneExercise,
-} from '../../../../../src/course/make-exercise/standalone-exercise.ts';
-import { NO_HELP } from '../../../../../src/course/progress/help.ts';
-import { runAtOnce } from '../../../../../src/course/script/run.ts';
-import { loadExercise } from '../../../../../src/site/exercises/index.ts';
-import { TicketWork } from '../../../../../src/widgets/activities/drill/ticket-work.ts';
-import {
-  StepsStore,
-  ticketStore,
-} from '../../../../../src/widgets/activities/shared-exercise/saved-attempt.ts';
-import { openScene } from '../../../../../src/widgets/workbench/scene/page-scenes.ts';
-import { quickSave } from '../../../../../src/widgets/workbench/scene/quick-save.ts';
-import { scriptTargetOf } from '../../../../../src/widgets/workbench/scene/script-target.ts';
+import { runStatusOf, runWorkOf } from '#course/assignment/run-work.ts';
+import { runSync } from '#course/base/task.ts';
+import { bindStandalone, readStandaloneExercise } from '#course/make-exercise/standalone-exercise.ts';
+import { NO_HELP } from '#course/progress/help.ts';
+import { runAtOnce } from '#course/script/run.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { TicketWork } from '#widgets/activities/drill/ticket-work.ts';
+import { StepsStore, ticketStore } from '#widgets/activities/shared-exercise/saved-attempt.ts';
+import { openScene } from '#widgets/workbench/scene/page-scenes.ts';
+import { quickSave } from '#widgets/workbench/scene/quick-save.ts';
+import { scriptTargetOf } from '#widgets/workbench/scene/script-target.ts';
 import { grade, labTask, openDrill } from '../../../course/assignment/grading.ts';
 import { SHARED_DRILL, SHARED_PAPER_LAB } from '../../../course/exercise/shared-files.ts';
 

@@ -1,13 +1,10 @@
 /** Test helper that simulates the page of an assignment task, with in-memory storage instead of a browser. */
-import { runWorkOf } from '../../../../../src/course/assignment/run-work.ts';
-import { runSync } from '../../../../../src/course/base/task.ts';
-import { rightAnswer } from '../../../../../src/course/quiz/right-answer.ts';
-import {
-  SavedAttempt,
-  StepsStore,
-} from '../../../../../src/widgets/activities/shared-exercise/saved-attempt.ts';
-import { ProgressStore } from '../../../../../src/widgets/ui/progress/store.ts';
-import { quickSave } from '../../../../../src/widgets/workbench/scene/quick-save.ts';
+import { runWorkOf } from '#course/assignment/run-work.ts';
+import { runSync } from '#course/base/task.ts';
+import { rightAnswer } from '#course/quiz/right-answer.ts';
+import { SavedAttempt, StepsStore } from '#widgets/activities/shared-exercise/saved-attempt.ts';
+import { ProgressStore } from '#widgets/ui/progress/store.ts';
+import { quickSave } from '#widgets/workbench/scene/quick-save.ts';
 import { openLab } from '../../../labs/learner.ts';
 
 export const ATTEMPT_KEY = 'assignment:a/t1';

@@ -1,9 +1,9 @@
 /** However the learner gets there, grading agrees with what the page of the task shows. */
 import { describe, expect, it } from 'vitest';
-import { runStatusOf } from '../../../../../src/course/assignment/run-work.ts';
-import { runAsync } from '../../../../../src/course/base/task.ts';
-import { rightAnswer } from '../../../../../src/course/quiz/right-answer.ts';
-import { gradeOwnWork } from '../../../../../src/widgets/activities/shared-exercise/own-verdict.ts';
+import { runStatusOf } from '#course/assignment/run-work.ts';
+import { runAsync } from '#course/base/task.ts';
+import { rightAnswer } from '#course/quiz/right-answer.ts';
+import { gradeOwnWork } from '#widgets/activities/shared-exercise/own-verdict.ts';
 import { grade } from '../../../course/assignment/grading.ts';
 import {
   customExercise,

@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from 'node:fs';
 import { runInNewContext } from 'node:vm';
-import type { SessionSpec } from '../../../../../src/site/sessions/play-session.ts';
+import type { SessionSpec } from '#site/sessions/play-session.ts';
 
 function sessionsIn(text: string): SessionSpec[] {
   return [...text.matchAll(/<Session\b([\s\S]*?)\/>\s*$/gm)].map(([, attributes = '']) => {

@@ -1,11 +1,11 @@
 import { globSync, readFileSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, test } from 'vitest';
-import { commandTranscript } from '../../../../../src/site/sessions/command-transcript.ts';
-import { playSession, type SessionSpec } from '../../../../../src/site/sessions/play-session.ts';
-import { sessionStart } from '../../../../../src/site/sessions/session-start.ts';
-import { TranscriptPlayer } from '../../../../../src/widgets/activities/transcript/player.ts';
-import { terminalControllerOf } from '../../../../../src/widgets/workbench/terminal/terminal-controller.ts';
+import { commandTranscript } from '#site/sessions/command-transcript.ts';
+import { playSession, type SessionSpec } from '#site/sessions/play-session.ts';
+import { sessionStart } from '#site/sessions/session-start.ts';
+import { TranscriptPlayer } from '#widgets/activities/transcript/player.ts';
+import { terminalControllerOf } from '#widgets/workbench/terminal/terminal-controller.ts';
 import { openScene } from '../../workbench/scene/open-scene.ts';
 import { LESSONS } from './lesson-sessions.ts';
 

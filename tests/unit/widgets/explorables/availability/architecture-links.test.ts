@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import * as spof from '../../../../../src/widgets/explorables/availability/failure-points/settings.ts';
-import * as ceph from '../../../../../src/widgets/explorables/cluster/ceph/settings.ts';
-import * as layers from '../../../../../src/widgets/explorables/zfs/storage-layers/StorageLayers.tsx';
-import type { SettingsCodec } from '../../../../../src/widgets/ui/frame/useLinkedSettings.ts';
+import * as spof from '#widgets/explorables/availability/failure-points/settings.ts';
+import * as ceph from '#widgets/explorables/cluster/ceph/settings.ts';
+import * as layers from '#widgets/explorables/zfs/storage-layers/StorageLayers.tsx';
+import type { SettingsCodec } from '#widgets/ui/frame/useLinkedSettings.ts';
 
 function expectRoundTrip<Settings>(codec: SettingsCodec<Settings>, examples: readonly Settings[]) {
   for (const settings of [codec.initial, ...examples])

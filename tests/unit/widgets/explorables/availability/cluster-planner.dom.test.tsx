@@ -1,8 +1,8 @@
 import { fireEvent, render } from '@testing-library/preact/pure';
 import { describe, expect, it } from 'vitest';
-import Planner from '../../../../../src/widgets/explorables/availability/cluster-planner/ClusterPlanner.tsx';
-import { readMoney } from '../../../../../src/widgets/explorables/availability/cluster-planner/notation.ts';
-import { timeText } from '../../../../../src/widgets/explorables/availability/cluster-planner/texts.ts';
+import Planner from '#widgets/explorables/availability/cluster-planner/ClusterPlanner.tsx';
+import { readMoney } from '#widgets/explorables/availability/cluster-planner/notation.ts';
+import { timeText } from '#widgets/explorables/availability/cluster-planner/texts.ts';
 import { playFrames } from '../../../support/dom.ts';
 import {
   choose,

@@ -1,37 +1,25 @@
 import { describe, expect, it } from 'vitest';
-import { addInParallel } from '../../../../../src/course/models/block-diagram/edit.ts';
-import { isWorking } from '../../../../../src/course/models/block-diagram/failure.ts';
-import { splitLongest } from '../../../../../src/course/models/outage-timeline/edit.ts';
-import { simulateYears } from '../../../../../src/course/three-architectures/years.ts';
-import { faultResults } from '../../../../../src/site/worlds/fault-runs.ts';
-import {
-  bestDevice,
-  DEVICES,
-} from '../../../../../src/widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
-import { presetDiagrams } from '../../../../../src/widgets/explorables/availability/block-diagram/presets.ts';
-import { blockDiagramTexts } from '../../../../../src/widgets/explorables/availability/block-diagram/texts.ts';
-import { answerOf } from '../../../../../src/widgets/explorables/availability/failure-points/FailurePoints.tsx';
-import {
-  codecFor,
-  withPartToggled,
-} from '../../../../../src/widgets/explorables/availability/failure-points/settings.ts';
+import { addInParallel } from '#course/models/block-diagram/edit.ts';
+import { isWorking } from '#course/models/block-diagram/failure.ts';
+import { splitLongest } from '#course/models/outage-timeline/edit.ts';
+import { simulateYears } from '#course/three-architectures/years.ts';
+import { faultResults } from '#site/worlds/fault-runs.ts';
+import { bestDevice, DEVICES } from '#widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
+import { presetDiagrams } from '#widgets/explorables/availability/block-diagram/presets.ts';
+import { blockDiagramTexts } from '#widgets/explorables/availability/block-diagram/texts.ts';
+import { answerOf } from '#widgets/explorables/availability/failure-points/FailurePoints.tsx';
+import { codecFor, withPartToggled } from '#widgets/explorables/availability/failure-points/settings.ts';
 import {
   allowedDowntimeAnswer,
   rulerCodec,
-} from '../../../../../src/widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
-import { trendAfterSplit } from '../../../../../src/widgets/explorables/availability/outage-timeline/OutageTimeline.tsx';
-import { timelinePresets } from '../../../../../src/widgets/explorables/availability/outage-timeline/settings.ts';
-import { summarise } from '../../../../../src/widgets/explorables/availability/thousand-years/model.ts';
-import {
-  requestOf,
-  yearsCodec,
-} from '../../../../../src/widgets/explorables/availability/thousand-years/settings.ts';
-import { outageFreeYearsAnswer } from '../../../../../src/widgets/explorables/availability/thousand-years/Years.tsx';
-import {
-  NO_FAULT,
-  presetOf,
-} from '../../../../../src/widgets/explorables/availability/three-architectures/settings.ts';
-import { fasterToRecover } from '../../../../../src/widgets/explorables/availability/three-architectures/ThreeArchitectures.tsx';
+} from '#widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
+import { trendAfterSplit } from '#widgets/explorables/availability/outage-timeline/OutageTimeline.tsx';
+import { timelinePresets } from '#widgets/explorables/availability/outage-timeline/settings.ts';
+import { summarise } from '#widgets/explorables/availability/thousand-years/model.ts';
+import { requestOf, yearsCodec } from '#widgets/explorables/availability/thousand-years/settings.ts';
+import { outageFreeYearsAnswer } from '#widgets/explorables/availability/thousand-years/Years.tsx';
+import { NO_FAULT, presetOf } from '#widgets/explorables/availability/three-architectures/settings.ts';
+import { fasterToRecover } from '#widgets/explorables/availability/three-architectures/ThreeArchitectures.tsx';
 
 const text = blockDiagramTexts('en');
 const diagrams = presetDiagrams(text);

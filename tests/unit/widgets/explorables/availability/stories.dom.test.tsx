@@ -1,11 +1,11 @@
 /** What a reader finds out with the explorables about availability. */
 import { fireEvent } from '@testing-library/preact/pure';
 import { describe, expect, it } from 'vitest';
-import BlockDiagram from '../../../../../src/widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
-import Calculator from '../../../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
-import FailurePoints from '../../../../../src/widgets/explorables/availability/failure-points/FailurePoints.tsx';
-import NinesRuler from '../../../../../src/widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
-import OutageTimeline from '../../../../../src/widgets/explorables/availability/outage-timeline/OutageTimeline.tsx';
+import BlockDiagram from '#widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
+import Calculator from '#widgets/explorables/availability/calculator/Calculator.tsx';
+import FailurePoints from '#widgets/explorables/availability/failure-points/FailurePoints.tsx';
+import NinesRuler from '#widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
+import OutageTimeline from '#widgets/explorables/availability/outage-timeline/OutageTimeline.tsx';
 import {
   choose,
   expectLinkRestores,

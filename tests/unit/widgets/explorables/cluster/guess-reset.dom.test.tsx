@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import QuorumExplorer from '../../../../../src/widgets/explorables/cluster/quorum/QuorumExplorer.tsx';
+import QuorumExplorer from '#widgets/explorables/cluster/quorum/QuorumExplorer.tsx';
 import { button, expectShown, open, press } from '../widget-page.ts';
 import { preparePage } from '../zfs/expand-pool/tool-page.ts';
 

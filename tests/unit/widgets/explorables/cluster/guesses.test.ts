@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest';
-import { BOOT_SECONDS, HA_TIMEOUTS } from '../../../../../src/site/figures/worked/failover-plan.ts';
-import { failureAnswerOf, writeAnswerOf } from '../../../../../src/widgets/explorables/cluster/ceph/guess.ts';
-import * as ceph from '../../../../../src/widgets/explorables/cluster/ceph/settings.ts';
+import { BOOT_SECONDS, HA_TIMEOUTS } from '#site/figures/worked/failover-plan.ts';
+import { failureAnswerOf, writeAnswerOf } from '#widgets/explorables/cluster/ceph/guess.ts';
+import * as ceph from '#widgets/explorables/cluster/ceph/settings.ts';
 import {
   answerOf as failoverAnswerOf,
   sliderTimeAfterFailure,
-} from '../../../../../src/widgets/explorables/cluster/failover/guess.ts';
-import * as failover from '../../../../../src/widgets/explorables/cluster/failover/settings.ts';
-import { answerOf as migrationAnswerOf } from '../../../../../src/widgets/explorables/cluster/migration/model.ts';
-import * as migration from '../../../../../src/widgets/explorables/cluster/migration/settings.ts';
-import { answerOf, isOffTrack } from '../../../../../src/widgets/explorables/cluster/quorum/guess.ts';
-import { outcomeOf, withChanges } from '../../../../../src/widgets/explorables/cluster/quorum/model.ts';
-import { codecFor, TOPICS } from '../../../../../src/widgets/explorables/cluster/quorum/settings.ts';
+} from '#widgets/explorables/cluster/failover/guess.ts';
+import * as failover from '#widgets/explorables/cluster/failover/settings.ts';
+import { answerOf as migrationAnswerOf } from '#widgets/explorables/cluster/migration/model.ts';
+import * as migration from '#widgets/explorables/cluster/migration/settings.ts';
+import { answerOf, isOffTrack } from '#widgets/explorables/cluster/quorum/guess.ts';
+import { outcomeOf, withChanges } from '#widgets/explorables/cluster/quorum/model.ts';
+import { codecFor, TOPICS } from '#widgets/explorables/cluster/quorum/settings.ts';
 import {
   answerOf as replicationAnswerOf,
   simulateHour,
-} from '../../../../../src/widgets/explorables/cluster/replication/model.ts';
-import * as replication from '../../../../../src/widgets/explorables/cluster/replication/settings.ts';
+} from '#widgets/explorables/cluster/replication/model.ts';
+import * as replication from '#widgets/explorables/cluster/replication/settings.ts';
 
 describe('the quorum explorer', () => {
   it.each(['majority', 'qdevice', 'override', 'files'] as const)(

@@ -1,11 +1,11 @@
 /** What a reader finds out with the explorables about clusters. */
 import { expect, it } from 'vitest';
-import { HA_TIMEOUTS } from '../../../../../src/site/figures/worked/failover-plan.ts';
-import CephExplorer from '../../../../../src/widgets/explorables/cluster/ceph/CephExplorer.tsx';
-import FailoverExplorer from '../../../../../src/widgets/explorables/cluster/failover/FailoverExplorer.tsx';
-import MigrationExplorer from '../../../../../src/widgets/explorables/cluster/migration/MigrationExplorer.tsx';
-import QuorumExplorer from '../../../../../src/widgets/explorables/cluster/quorum/QuorumExplorer.tsx';
-import ReplicationExplorer from '../../../../../src/widgets/explorables/cluster/replication/ReplicationExplorer.tsx';
+import { HA_TIMEOUTS } from '#site/figures/worked/failover-plan.ts';
+import CephExplorer from '#widgets/explorables/cluster/ceph/CephExplorer.tsx';
+import FailoverExplorer from '#widgets/explorables/cluster/failover/FailoverExplorer.tsx';
+import MigrationExplorer from '#widgets/explorables/cluster/migration/MigrationExplorer.tsx';
+import QuorumExplorer from '#widgets/explorables/cluster/quorum/QuorumExplorer.tsx';
+import ReplicationExplorer from '#widgets/explorables/cluster/replication/ReplicationExplorer.tsx';
 import { expectLinkRestores, expectShown, open, press, shown, slide, tick } from '../widget-page.ts';
 import { preparePage } from '../zfs/expand-pool/tool-page.ts';
 

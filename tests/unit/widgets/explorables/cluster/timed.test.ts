@@ -1,18 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { planMigration } from '../../../../../src/course/models/cluster/migration-plan.ts';
-import { precopy } from '../../../../../src/simulator/migration/memory.ts';
-import { BOOT_SECONDS, HA_TIMEOUTS } from '../../../../../src/site/figures/worked/failover-plan.ts';
-import { failoverTimelineOf } from '../../../../../src/widgets/explorables/cluster/failover/model.ts';
-import { codecFor, presetsFor } from '../../../../../src/widgets/explorables/cluster/failover/settings.ts';
-import {
-  migrationStateAt,
-  planOf,
-  positionAt,
-} from '../../../../../src/widgets/explorables/cluster/migration/model.ts';
-import * as migration from '../../../../../src/widgets/explorables/cluster/migration/settings.ts';
-import { simulateHour } from '../../../../../src/widgets/explorables/cluster/replication/model.ts';
-import * as replication from '../../../../../src/widgets/explorables/cluster/replication/settings.ts';
-import { describeLoss } from '../../../../../src/widgets/explorables/cluster/replication/texts.ts';
+import { planMigration } from '#course/models/cluster/migration-plan.ts';
+import { precopy } from '#simulator/migration/memory.ts';
+import { BOOT_SECONDS, HA_TIMEOUTS } from '#site/figures/worked/failover-plan.ts';
+import { failoverTimelineOf } from '#widgets/explorables/cluster/failover/model.ts';
+import { codecFor, presetsFor } from '#widgets/explorables/cluster/failover/settings.ts';
+import { migrationStateAt, planOf, positionAt } from '#widgets/explorables/cluster/migration/model.ts';
+import * as migration from '#widgets/explorables/cluster/migration/settings.ts';
+import { simulateHour } from '#widgets/explorables/cluster/replication/model.ts';
+import * as replication from '#widgets/explorables/cluster/replication/settings.ts';
+import { describeLoss } from '#widgets/explorables/cluster/replication/texts.ts';
 
 const GIB = 2 ** 30;
 const fencing = { topic: 'fencing', timeouts: HA_TIMEOUTS, bootS: BOOT_SECONDS } as const;

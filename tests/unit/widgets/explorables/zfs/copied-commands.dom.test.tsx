@@ -1,7 +1,7 @@
 import { act, fireEvent, render } from '@testing-library/preact/pure';
 import { expect, it } from 'vitest';
-import CapacityCalculator from '../../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
-import { adoptParts } from '../../../../../src/widgets/ui/frame/address.ts';
+import CapacityCalculator from '#widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
+import { adoptParts } from '#widgets/ui/frame/address.ts';
 import { statusText, TWO_MIRRORS } from '../../../support/pool-outputs.ts';
 import { paste } from './expand-pool/pasting.tsx';
 import { commands, preparePage, press, screen, textsOf } from './expand-pool/tool-page.ts';

@@ -1,8 +1,8 @@
 import { fireEvent, render, within } from '@testing-library/preact/pure';
 import { beforeEach, expect, it, vi } from 'vitest';
-import CapacityCalculator from '../../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
-import FromAToB from '../../../../../src/widgets/explorables/zfs/expand-pool/FromAToB.tsx';
-import { adoptParts } from '../../../../../src/widgets/ui/frame/address.ts';
+import CapacityCalculator from '#widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
+import FromAToB from '#widgets/explorables/zfs/expand-pool/FromAToB.tsx';
+import { adoptParts } from '#widgets/ui/frame/address.ts';
 import { preparePage } from './expand-pool/tool-page.ts';
 
 preparePage();

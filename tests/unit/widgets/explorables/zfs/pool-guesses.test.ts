@@ -1,16 +1,13 @@
 import { expect, it } from 'vitest';
-import { runOf } from '../../../../../src/course/models/fill-level/model.ts';
+import { runOf } from '#course/models/fill-level/model.ts';
 import {
   capacityOutcome,
   QUESTION_DESIGN,
-} from '../../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
-import { removalGuess } from '../../../../../src/widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
-import {
-  REMOVALS,
-  removalCodec,
-} from '../../../../../src/widgets/explorables/zfs/expand-pool/removal-link.ts';
-import { bestFitOutcome } from '../../../../../src/widgets/explorables/zfs/fill-level/FillLevel.tsx';
-import { fillCodec } from '../../../../../src/widgets/explorables/zfs/fill-level/settings.ts';
+} from '#widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
+import { removalGuess } from '#widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
+import { REMOVALS, removalCodec } from '#widgets/explorables/zfs/expand-pool/removal-link.ts';
+import { bestFitOutcome } from '#widgets/explorables/zfs/fill-level/FillLevel.tsx';
+import { fillCodec } from '#widgets/explorables/zfs/fill-level/settings.ts';
 
 it('finds half of the capacity left once the blocks are 8 KiB', () => {
   expect(capacityOutcome(QUESTION_DESIGN)).toBeUndefined();

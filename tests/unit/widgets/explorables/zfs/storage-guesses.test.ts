@@ -1,25 +1,13 @@
 /** Each storage explorable asks the reader for a guess. These tests check when it reveals the outcome. */
 import { expect, it } from 'vitest';
-import {
-  applyToTree,
-  INTACT_TREE,
-  type TreeAction,
-} from '../../../../../src/course/models/storage/checksum-tree.ts';
-import {
-  applyToMirrors,
-  INTACT_MIRRORS,
-  type MirrorAction,
-} from '../../../../../src/course/models/storage/mirrors.ts';
-import {
-  applyToPool,
-  type BlockAction,
-  NEW_POOL,
-} from '../../../../../src/course/models/storage/shared-blocks.ts';
-import * as flip from '../../../../../src/widgets/explorables/zfs/bit-flip/settings.ts';
-import * as cut from '../../../../../src/widgets/explorables/zfs/power-cut/settings.ts';
-import * as rebuild from '../../../../../src/widgets/explorables/zfs/rebuild-risk/settings.ts';
-import * as shared from '../../../../../src/widgets/explorables/zfs/shared-blocks/settings.ts';
-import * as layers from '../../../../../src/widgets/explorables/zfs/storage-layers/StorageLayers.tsx';
+import { applyToTree, INTACT_TREE, type TreeAction } from '#course/models/storage/checksum-tree.ts';
+import { applyToMirrors, INTACT_MIRRORS, type MirrorAction } from '#course/models/storage/mirrors.ts';
+import { applyToPool, type BlockAction, NEW_POOL } from '#course/models/storage/shared-blocks.ts';
+import * as flip from '#widgets/explorables/zfs/bit-flip/settings.ts';
+import * as cut from '#widgets/explorables/zfs/power-cut/settings.ts';
+import * as rebuild from '#widgets/explorables/zfs/rebuild-risk/settings.ts';
+import * as shared from '#widgets/explorables/zfs/shared-blocks/settings.ts';
+import * as layers from '#widgets/explorables/zfs/storage-layers/StorageLayers.tsx';
 
 it('the mirror guess is resolved once the flipped copy has been read', () => {
   const after = (...actions: MirrorAction[]) =>

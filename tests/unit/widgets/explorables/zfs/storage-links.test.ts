@@ -4,22 +4,22 @@ import {
   mirrorCodec,
   TREE_PRESETS,
   treeCodec,
-} from '../../../../../src/widgets/explorables/zfs/bit-flip/settings.ts';
+} from '#widgets/explorables/zfs/bit-flip/settings.ts';
 import {
   STRIPE_PRESETS,
   stripeCodec,
   TXG_PRESETS,
   txgCodec,
-} from '../../../../../src/widgets/explorables/zfs/power-cut/settings.ts';
-import { codec, PRESETS } from '../../../../../src/widgets/explorables/zfs/rebuild-risk/settings.ts';
+} from '#widgets/explorables/zfs/power-cut/settings.ts';
+import { codec, PRESETS } from '#widgets/explorables/zfs/rebuild-risk/settings.ts';
 import {
   POOL_PRESETS,
   poolCodec,
   SNAPSHOT_PRESETS,
   snapshotCodec,
-} from '../../../../../src/widgets/explorables/zfs/shared-blocks/settings.ts';
-import { ACTIONS_MAX } from '../../../../../src/widgets/ui/controls/action-log.ts';
-import type { SettingsCodec } from '../../../../../src/widgets/ui/frame/useLinkedSettings.ts';
+} from '#widgets/explorables/zfs/shared-blocks/settings.ts';
+import { ACTIONS_MAX } from '#widgets/ui/controls/action-log.ts';
+import type { SettingsCodec } from '#widgets/ui/frame/useLinkedSettings.ts';
 
 describe.each<[SettingsCodec<unknown>, object]>([
   [mirrorCodec, MIRROR_PRESETS],

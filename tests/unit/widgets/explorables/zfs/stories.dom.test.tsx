@@ -1,16 +1,16 @@
 /** What a reader finds out with the explorables about RAID and ZFS. */
 import { act, fireEvent } from '@testing-library/preact/pure';
 import { describe, expect, it } from 'vitest';
-import MirrorFlip from '../../../../../src/widgets/explorables/zfs/bit-flip/MirrorFlip.tsx';
-import TreeFlip from '../../../../../src/widgets/explorables/zfs/bit-flip/TreeFlip.tsx';
-import CapacityCalculator from '../../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
-import FillLevel from '../../../../../src/widgets/explorables/zfs/fill-level/FillLevel.tsx';
-import StripeCut from '../../../../../src/widgets/explorables/zfs/power-cut/StripeCut.tsx';
-import TxgCut from '../../../../../src/widgets/explorables/zfs/power-cut/TxgCut.tsx';
-import RebuildRisk from '../../../../../src/widgets/explorables/zfs/rebuild-risk/RebuildRisk.tsx';
-import PoolSpace from '../../../../../src/widgets/explorables/zfs/shared-blocks/PoolSpace.tsx';
-import SnapshotBlocks from '../../../../../src/widgets/explorables/zfs/shared-blocks/SnapshotBlocks.tsx';
-import StorageLayers from '../../../../../src/widgets/explorables/zfs/storage-layers/StorageLayers.tsx';
+import MirrorFlip from '#widgets/explorables/zfs/bit-flip/MirrorFlip.tsx';
+import TreeFlip from '#widgets/explorables/zfs/bit-flip/TreeFlip.tsx';
+import CapacityCalculator from '#widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
+import FillLevel from '#widgets/explorables/zfs/fill-level/FillLevel.tsx';
+import StripeCut from '#widgets/explorables/zfs/power-cut/StripeCut.tsx';
+import TxgCut from '#widgets/explorables/zfs/power-cut/TxgCut.tsx';
+import RebuildRisk from '#widgets/explorables/zfs/rebuild-risk/RebuildRisk.tsx';
+import PoolSpace from '#widgets/explorables/zfs/shared-blocks/PoolSpace.tsx';
+import SnapshotBlocks from '#widgets/explorables/zfs/shared-blocks/SnapshotBlocks.tsx';
+import StorageLayers from '#widgets/explorables/zfs/storage-layers/StorageLayers.tsx';
 import {
   button,
   choose,

@@ -1,11 +1,8 @@
 import { render } from 'preact-render-to-string';
 import { expect, it } from 'vitest';
-import { txgAfter } from '../../../../../src/course/models/storage/interrupted-write.ts';
-import {
-  ShopPicture,
-  TreePicture,
-} from '../../../../../src/widgets/explorables/zfs/power-cut/TxgPictures.tsx';
-import { powerCutTexts } from '../../../../../src/widgets/explorables/zfs/power-cut/texts.ts';
+import { txgAfter } from '#course/models/storage/interrupted-write.ts';
+import { ShopPicture, TreePicture } from '#widgets/explorables/zfs/power-cut/TxgPictures.tsx';
+import { powerCutTexts } from '#widgets/explorables/zfs/power-cut/texts.ts';
 
 it.each([
   [3, 'async', 'Order lost.', '1–6: unused', 'The intent log is empty'],

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import BetWidget from '../../../../../src/widgets/study/bet/Bet.tsx';
+import BetWidget from '#widgets/study/bet/Bet.tsx';
 import { agree, decline, expectNoQuestion } from '../../../support/question.ts';
 import { expectShown, leave, open, press, reset, shown, write } from '../../explorables/widget-page.ts';
 import { prepareProgress, rereadProgress } from '../saved-progress.ts';

@@ -7,8 +7,8 @@ import {
   readBet,
   withGuess,
   writeBet,
-} from '../../../../../src/widgets/study/bet/model.ts';
-import { guessFeedback } from '../../../../../src/widgets/study/bet/PlacedBet.tsx';
+} from '#widgets/study/bet/model.ts';
+import { guessFeedback } from '#widgets/study/bet/PlacedBet.tsx';
 
 const duration = fc.record({
   value: fc.double({ min: 0, max: 1_000, noNaN: true }),

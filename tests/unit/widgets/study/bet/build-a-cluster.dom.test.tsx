@@ -1,8 +1,8 @@
 import { render } from '@testing-library/preact/pure';
 import { expect, it, onTestFinished } from 'vitest';
-import BetWidget from '../../../../../src/widgets/study/bet/Bet.tsx';
-import { localBackend } from '../../../../../src/widgets/ui/progress/backend.ts';
-import { progressStore } from '../../../../../src/widgets/ui/progress/store.ts';
+import BetWidget from '#widgets/study/bet/Bet.tsx';
+import { localBackend } from '#widgets/ui/progress/backend.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 
 it('after "Build a cluster", the bet quotes the measured figures and asks for none', () => {
   progressStore.setBackend(localBackend());

@@ -1,9 +1,9 @@
 /** What holds for the picture of every case. */
 
 import { describe, expect, it } from 'vitest';
-import { NONE } from '../../../../../src/course/quiz/pictures/family.ts';
-import { LANGUAGES } from '../../../../../src/i18n/language.ts';
-import { DRAWING_WIDTH, EVENT_S } from '../../../../../src/widgets/study/pictures/drawing.ts';
+import { NONE } from '#course/quiz/pictures/family.ts';
+import { LANGUAGES } from '#i18n/language.ts';
+import { DRAWING_WIDTH, EVENT_S } from '#widgets/study/pictures/drawing.ts';
 import { bankCases } from '../../../course/quiz/pictures/cases.ts';
 import { htmlIn } from '../../../support/language.ts';
 

@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest';
-import { lessonsIn } from '../../../../../src/course/progress/learning-path.ts';
-import Placement from '../../../../../src/widgets/study/placement/Placement.tsx';
-import { PlacementResult } from '../../../../../src/widgets/study/placement/PlacementResult.tsx';
-import { progressStore } from '../../../../../src/widgets/ui/progress/store.ts';
+import { lessonsIn } from '#course/progress/learning-path.ts';
+import Placement from '#widgets/study/placement/Placement.tsx';
+import { PlacementResult } from '#widgets/study/placement/PlacementResult.tsx';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 import { course, MODULES } from '../../../course/advice/learners.ts';
 import { LOADING, serveQuestions } from '../../../released/questions.ts';
 import { inLanguage } from '../../../support/language.ts';

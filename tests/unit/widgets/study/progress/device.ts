@@ -1,37 +1,24 @@
 /** A learner's device. It plays the course's real labs, drills and questions, and saves the work as their pages do. */
 import * as fc from 'fast-check';
 import { vi } from 'vitest';
-import {
-  DONT_KNOW,
-  drawPlacement,
-  gradePlacement,
-  withPlacementAnswer,
-} from '../../../../../src/course/advice/placement.ts';
-import { assignmentId } from '../../../../../src/course/assignment/assignment.ts';
-import { withAssignment, workKey } from '../../../../../src/course/assignment/saved.ts';
-import { withLabEvent } from '../../../../../src/course/exercise/credit.ts';
-import { drawQuiz } from '../../../../../src/course/quiz/draw.ts';
-import {
-  readQuestionWork,
-  withFirstAnswer,
-  writeQuestionWork,
-} from '../../../../../src/course/quiz/question-work.ts';
-import { scoreOf, startRound, withAnswer, withNext } from '../../../../../src/course/quiz/round.ts';
-import { toSavedRound } from '../../../../../src/course/quiz/saved-round.ts';
-import { runAtOnce } from '../../../../../src/course/script/run.ts';
-import { COURSE, PLACEMENT_QUESTIONS } from '../../../../../src/site/course/course-map.ts';
-import { loadExercise } from '../../../../../src/site/exercises/index.ts';
-import { localBank } from '../../../../../src/site/quizzes/bank.ts';
-import { placementModules } from '../../../../../src/site/quizzes/placement.ts';
-import { courseTicketStore, TicketWork } from '../../../../../src/widgets/activities/drill/ticket-work.ts';
-import {
-  SavedAttempt,
-  StepsStore,
-  ticketStore,
-} from '../../../../../src/widgets/activities/shared-exercise/saved-attempt.ts';
-import { ProgressStore } from '../../../../../src/widgets/ui/progress/store.ts';
-import { quickSave } from '../../../../../src/widgets/workbench/scene/quick-save.ts';
-import { scriptTargetOf } from '../../../../../src/widgets/workbench/scene/script-target.ts';
+import { DONT_KNOW, drawPlacement, gradePlacement, withPlacementAnswer } from '#course/advice/placement.ts';
+import { assignmentId } from '#course/assignment/assignment.ts';
+import { withAssignment, workKey } from '#course/assignment/saved.ts';
+import { withLabEvent } from '#course/exercise/credit.ts';
+import { drawQuiz } from '#course/quiz/draw.ts';
+import { readQuestionWork, withFirstAnswer, writeQuestionWork } from '#course/quiz/question-work.ts';
+import { scoreOf, startRound, withAnswer, withNext } from '#course/quiz/round.ts';
+import { toSavedRound } from '#course/quiz/saved-round.ts';
+import { runAtOnce } from '#course/script/run.ts';
+import { COURSE, PLACEMENT_QUESTIONS } from '#site/course/course-map.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { localBank } from '#site/quizzes/bank.ts';
+import { placementModules } from '#site/quizzes/placement.ts';
+import { courseTicketStore, TicketWork } from '#widgets/activities/drill/ticket-work.ts';
+import { SavedAttempt, StepsStore, ticketStore } from '#widgets/activities/shared-exercise/saved-attempt.ts';
+import { ProgressStore } from '#widgets/ui/progress/store.ts';
+import { quickSave } from '#widgets/workbench/scene/quick-save.ts';
+import { scriptTargetOf } from '#widgets/workbench/scene/script-target.ts';
 import { labTask, openDrill } from '../../../course/assignment/grading.ts';
 import { customExercise } from '../../../course/assignment/own-exercise.ts';
 import {

@@ -1,20 +1,20 @@
 /** Plays the course on two devices, and imports each export on the other as the progress page does. */
 import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { assignmentId } from '../../../../../src/course/assignment/assignment.ts';
-import { collectHandIn } from '../../../../../src/course/assignment/collect.ts';
-import { progressOf } from '../../../../../src/course/assignment/task-progress.ts';
-import { runSync } from '../../../../../src/course/base/task.ts';
-import { labStatus } from '../../../../../src/course/exercise/credit.ts';
-import { levelOf } from '../../../../../src/course/practice/skills.ts';
-import { drillTally } from '../../../../../src/course/progress/drills.ts';
-import { formatProgress } from '../../../../../src/course/progress/format.ts';
-import { skippableLessons } from '../../../../../src/course/progress/progress.ts';
-import { listEntries, readEntry, readSection } from '../../../../../src/course/progress/saved-progress.ts';
-import { FAMILY_IDS } from '../../../../../src/course/quiz/pictures/family.ts';
-import { importProgress, readImport } from '../../../../../src/widgets/study/progress/backup-actions.ts';
-import { localBackend } from '../../../../../src/widgets/ui/progress/backend.ts';
-import { progressStore } from '../../../../../src/widgets/ui/progress/store.ts';
+import { assignmentId } from '#course/assignment/assignment.ts';
+import { collectHandIn } from '#course/assignment/collect.ts';
+import { progressOf } from '#course/assignment/task-progress.ts';
+import { runSync } from '#course/base/task.ts';
+import { labStatus } from '#course/exercise/credit.ts';
+import { levelOf } from '#course/practice/skills.ts';
+import { drillTally } from '#course/progress/drills.ts';
+import { formatProgress } from '#course/progress/format.ts';
+import { skippableLessons } from '#course/progress/progress.ts';
+import { listEntries, readEntry, readSection } from '#course/progress/saved-progress.ts';
+import { FAMILY_IDS } from '#course/quiz/pictures/family.ts';
+import { importProgress, readImport } from '#widgets/study/progress/backup-actions.ts';
+import { localBackend } from '#widgets/ui/progress/backend.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 import { gradeClass } from '../../../course/assignment/grading.ts';
 import { ASSIGNMENT, DRILL, LAB, memoryBackend, plans, QUIZ, recordAfter } from './device.ts';
 

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { Answer } from '../../../../../src/course/quiz/grade.ts';
-import { byKey } from '../../../../../src/course/quiz/local-bank.ts';
-import { rightAnswer } from '../../../../../src/course/quiz/right-answer.ts';
-import { retiredBank } from '../../../../../src/site/quizzes/bank.ts';
-import { LessonAnswerCards } from '../../../../../src/site/quizzes/LessonAnswerCards.tsx';
-import { QuestionReview } from '../../../../../src/widgets/study/quiz/AnswerReview.tsx';
-import { Entry } from '../../../../../src/widgets/study/quiz/Entry.tsx';
-import { QuestionFields } from '../../../../../src/widgets/study/quiz/QuestionFields.tsx';
+import type { Answer } from '#course/quiz/grade.ts';
+import { byKey } from '#course/quiz/local-bank.ts';
+import { rightAnswer } from '#course/quiz/right-answer.ts';
+import { retiredBank } from '#site/quizzes/bank.ts';
+import { LessonAnswerCards } from '#site/quizzes/LessonAnswerCards.tsx';
+import { QuestionReview } from '#widgets/study/quiz/AnswerReview.tsx';
+import { Entry } from '#widgets/study/quiz/Entry.tsx';
+import { QuestionFields } from '#widgets/study/quiz/QuestionFields.tsx';
 import { htmlIn } from '../../../support/language.ts';
 
 const questions = [...byKey(retiredBank('en')).values()];

@@ -1,10 +1,10 @@
 import { fireEvent, render } from '@testing-library/preact/pure';
 import { expect, it, vi } from 'vitest';
-import { readSection } from '../../../../../src/course/progress/saved-progress.ts';
-import { trackReadingProgress } from '../../../../../src/site/client/reading-progress.ts';
-import { builtPictureQuestion, pictureEntries } from '../../../../../src/site/quizzes/pictures.ts';
-import LessonPicture from '../../../../../src/widgets/study/quiz/LessonPicture.tsx';
-import { progressStore } from '../../../../../src/widgets/ui/progress/store.ts';
+import { readSection } from '#course/progress/saved-progress.ts';
+import { trackReadingProgress } from '#site/client/reading-progress.ts';
+import { builtPictureQuestion, pictureEntries } from '#site/quizzes/pictures.ts';
+import LessonPicture from '#widgets/study/quiz/LessonPicture.tsx';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 import { LOADING, serveQuestions } from '../../../released/questions.ts';
 import { find, openPage, storeRecord } from '../../../site/client/progress-page.ts';
 

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { grade } from '../../../../../src/course/quiz/grade.ts';
-import { byKey } from '../../../../../src/course/quiz/local-bank.ts';
-import { retiredBank } from '../../../../../src/site/quizzes/bank.ts';
+import { grade } from '#course/quiz/grade.ts';
+import { byKey } from '#course/quiz/local-bank.ts';
+import { retiredBank } from '#site/quizzes/bank.ts';
 import {
   blankAnswer,
   typedText,
@@ -11,7 +11,7 @@ import {
   withMove,
   withOption,
   withPair,
-} from '../../../../../src/widgets/study/quiz/model.ts';
+} from '#widgets/study/quiz/model.ts';
 
 const RELEASED = byKey(retiredBank('de'));
 

@@ -1,11 +1,11 @@
 import { fireEvent, render } from '@testing-library/preact/pure';
 import { useState } from 'preact/hooks';
 import { beforeAll, expect, it, vi } from 'vitest';
-import { builtPictureQuestion } from '../../../../../src/site/quizzes/pictures.ts';
-import { EVENT_S } from '../../../../../src/widgets/study/pictures/drawing.ts';
-import { loadDrawing } from '../../../../../src/widgets/study/pictures/load-drawing.ts';
-import { QuestionForm } from '../../../../../src/widgets/study/quiz/QuestionForm.tsx';
-import { Button } from '../../../../../src/widgets/ui/controls/Button.tsx';
+import { builtPictureQuestion } from '#site/quizzes/pictures.ts';
+import { EVENT_S } from '#widgets/study/pictures/drawing.ts';
+import { loadDrawing } from '#widgets/study/pictures/load-drawing.ts';
+import { QuestionForm } from '#widgets/study/quiz/QuestionForm.tsx';
+import { Button } from '#widgets/ui/controls/Button.tsx';
 import { LOADING, serveQuestions } from '../../../released/questions.ts';
 import { playFrames, setInView } from '../../../support/dom.ts';
 import { inLanguage } from '../../../support/language.ts';

@@ -1,9 +1,9 @@
 import { act, fireEvent } from '@testing-library/preact/pure';
 import { expect, it, vi } from 'vitest';
-import { SHORT_COURSE_QUIZ } from '../../../../../src/course/progress/short-course.ts';
-import { localBank } from '../../../../../src/site/quizzes/bank.ts';
-import Quiz from '../../../../../src/widgets/study/quiz/Quiz.tsx';
-import { progressStore } from '../../../../../src/widgets/ui/progress/store.ts';
+import { SHORT_COURSE_QUIZ } from '#course/progress/short-course.ts';
+import { localBank } from '#site/quizzes/bank.ts';
+import Quiz from '#widgets/study/quiz/Quiz.tsx';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 import { open, press, shown } from '../../explorables/widget-page.ts';
 import { prepareProgress } from '../saved-progress.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { announceNow, prepareLiveRegion } from '../../../../../src/widgets/ui/announce/announce.ts';
+import { announceNow, prepareLiveRegion } from '#widgets/ui/announce/announce.ts';
 
 it.each(['keydown', 'click', 'focusin'])('keeps a message for some seconds, and then until a %s', (type) => {
   const act = () => document.body.dispatchEvent(new Event(type));

@@ -5,7 +5,7 @@ import {
   HOLD_MAX_MS,
   SETTLE_MS,
   TYPING_MAX_MS,
-} from '../../../../../src/widgets/ui/announce/queue.ts';
+} from '#widgets/ui/announce/queue.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Issue } from '../../../../../src/availability/issue.ts';
-import { issueText } from '../../../../../src/widgets/ui/controls/issue-text.ts';
+import type { Issue } from '#availability/issue.ts';
+import { issueText } from '#widgets/ui/controls/issue-text.ts';
 
 const notation = { limit: (value: number) => `${value} h`, example: '8 h' };
 const issues: readonly Issue[] = [

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { answerNote, fieldNote } from '../../../../../src/widgets/ui/controls/reading-note.ts';
+import { answerNote, fieldNote } from '#widgets/ui/controls/reading-note.ts';
 
 const plain = (text: string | undefined) => text?.replace(/\s/g, ' ');
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { continuesEntry } from '../../../../../src/widgets/ui/controls/useDraft.ts';
+import { continuesEntry } from '#widgets/ui/controls/useDraft.ts';
 
 it.each([
   ['99,95 ', '99,95 %'],

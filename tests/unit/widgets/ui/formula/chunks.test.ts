@@ -10,9 +10,9 @@ import {
   product,
   quotient,
   sum,
-} from '../../../../../src/availability/expression.ts';
-import { binomialTerms, chunksOf } from '../../../../../src/widgets/ui/formula/chunks.ts';
-import { precedenceOf } from '../../../../../src/widgets/ui/formula/precedence.ts';
+} from '#availability/expression.ts';
+import { binomialTerms, chunksOf } from '#widgets/ui/formula/chunks.ts';
+import { precedenceOf } from '#widgets/ui/formula/precedence.ts';
 
 /** Writes the chunks as an arithmetic expression that `evaluateArithmetic` can evaluate. */
 function toArithmetic(expression: Expression): string {

@@ -1,9 +1,9 @@
 import { options } from 'preact';
 import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
-import { withErrorBoundary } from '../../../../../src/widgets/ui/frame/ErrorBoundary.tsx';
-import { useLang } from '../../../../../src/widgets/ui/frame/lang.ts';
-import { WidgetFrame } from '../../../../../src/widgets/ui/frame/WidgetFrame.tsx';
+import { withErrorBoundary } from '#widgets/ui/frame/ErrorBoundary.tsx';
+import { useLang } from '#widgets/ui/frame/lang.ts';
+import { WidgetFrame } from '#widgets/ui/frame/WidgetFrame.tsx';
 import { htmlIn } from '../../../support/language.ts';
 
 // The server renderer needs this option. In the browser, error boundaries are always on.

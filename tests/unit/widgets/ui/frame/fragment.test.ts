@@ -8,7 +8,7 @@ import {
   readPart,
   trimPunctuation,
   withPart,
-} from '../../../../../src/widgets/ui/frame/fragment.ts';
+} from '#widgets/ui/frame/fragment.ts';
 
 const name = fc.stringMatching(/^[a-z][a-z0-9-]{0,12}$/);
 const fields = fc.dictionary(fc.string({ minLength: 1 }), fc.string(), { minKeys: 1, noNullPrototype: true });

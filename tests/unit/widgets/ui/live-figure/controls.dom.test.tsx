@@ -2,7 +2,7 @@
 
 import { fireEvent, render, within } from '@testing-library/preact/pure';
 import { describe, expect, it, vi } from 'vitest';
-import { Controls } from '../../../../../src/widgets/ui/live-figure/Controls.tsx';
+import { Controls } from '#widgets/ui/live-figure/Controls.tsx';
 import { inLanguage } from '../../../support/language.ts';
 import '../../../support/dom.ts';
 

@@ -1,11 +1,11 @@
 /** How the player leads a reader through real figures: its prompt, the focus, and what a screen reader gets. */
 import { fireEvent, render, within } from '@testing-library/preact/pure';
 import { describe, expect, it, vi } from 'vitest';
-import { HA_TIMEOUTS } from '../../../../../src/site/figures/worked/failover-plan.ts';
-import Availability from '../../../../../src/widgets/figures/availability/AvailabilityFigures.tsx';
-import Failover from '../../../../../src/widgets/figures/failover/FailoverFigures.tsx';
-import Ha from '../../../../../src/widgets/figures/ha/HaFigures.tsx';
-import Quorum from '../../../../../src/widgets/figures/quorum/QuorumFigures.tsx';
+import { HA_TIMEOUTS } from '#site/figures/worked/failover-plan.ts';
+import Availability from '#widgets/figures/availability/AvailabilityFigures.tsx';
+import Failover from '#widgets/figures/failover/FailoverFigures.tsx';
+import Ha from '#widgets/figures/ha/HaFigures.tsx';
+import Quorum from '#widgets/figures/quorum/QuorumFigures.tsx';
 import { playFrames, setInView } from '../../../support/dom.ts';
 
 const control = (name) => within(document.body).getByLabelText(name);

@@ -2,8 +2,8 @@
 
 import { cleanup, fireEvent, render, within } from '@testing-library/preact/pure';
 import { describe, expect, it, vi } from 'vitest';
-import { playerOf } from '../../../../../src/widgets/ui/live-figure/LiveFigure.tsx';
-import { momentAt, nextOf } from '../../../../../src/widgets/ui/live-figure/time.ts';
+import { playerOf } from '#widgets/ui/live-figure/LiveFigure.tsx';
+import { momentAt, nextOf } from '#widgets/ui/live-figure/time.ts';
 import { playFrames, setInView } from '../../../support/dom.ts';
 import { inLanguage } from '../../../support/language.ts';
 

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it, type MockInstance, onTestFinished, vi } from 'vitest';
-import { localBackend } from '../../../../../src/widgets/ui/progress/backend.ts';
-import { Ownership } from '../../../../../src/widgets/ui/progress/ownership.ts';
-import { ProgressStore } from '../../../../../src/widgets/ui/progress/store.ts';
+import { localBackend } from '#widgets/ui/progress/backend.ts';
+import { Ownership } from '#widgets/ui/progress/ownership.ts';
+import { ProgressStore } from '#widgets/ui/progress/store.ts';
 import { stubChannels } from '../../../support/channels.ts';
 import { stubProperty } from '../../../support/dom.ts';
 

@@ -1,15 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { formatProgress, parseProgress } from '../../../../../src/course/progress/format.ts';
-import { withImported } from '../../../../../src/course/progress/import.ts';
-import {
-  EMPTY_PROGRESS,
-  mergeProgress,
-  readSection,
-  withEntry,
-} from '../../../../../src/course/progress/saved-progress.ts';
-import { requestPersistence } from '../../../../../src/widgets/ui/browser/persist.ts';
-import { ProgressStore } from '../../../../../src/widgets/ui/progress/store.ts';
+import { formatProgress, parseProgress } from '#course/progress/format.ts';
+import { withImported } from '#course/progress/import.ts';
+import { EMPTY_PROGRESS, mergeProgress, readSection, withEntry } from '#course/progress/saved-progress.ts';
+import { requestPersistence } from '#widgets/ui/browser/persist.ts';
+import { ProgressStore } from '#widgets/ui/progress/store.ts';
 import { samplesOf } from '../../../../released/samples.ts';
 
 /** Fake browser storage whose tabs get change events only when `deliver` is called. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { binaryText, decimalText } from '../../../../../src/widgets/ui/text/byte-text.ts';
-import { zfsSizeText } from '../../../../../src/widgets/ui/text/zfs-size-text.ts';
+import { binaryText, decimalText } from '#widgets/ui/text/byte-text.ts';
+import { zfsSizeText } from '#widgets/ui/text/zfs-size-text.ts';
 
 const TIB = 2 ** 40;
 

@@ -1,13 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import {
-  answersOn,
-  isPoolHealthy,
-  isReplicated,
-  isStartedByHa,
-} from '../../../../../src/course/exercise/facts/cluster.ts';
-import { simulationOf } from '../../../../../src/course/start/simulation.ts';
-import { parseCustomClusterName } from '../../../../../src/simulator/scenarios/custom-cluster-name.ts';
-import { type Choices, choicesOf, startOf } from '../../../../../src/widgets/workbench/cluster-form/start.ts';
+import { answersOn, isPoolHealthy, isReplicated, isStartedByHa } from '#course/exercise/facts/cluster.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { parseCustomClusterName } from '#simulator/scenarios/custom-cluster-name.ts';
+import { type Choices, choicesOf, startOf } from '#widgets/workbench/cluster-form/start.ts';
 
 function build(
   name: string,

@@ -1,10 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
-import {
-  type Choices,
-  choicesOf,
-  normaliseChoices,
-} from '../../../../../src/widgets/workbench/cluster-form/start.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
+import { type Choices, choicesOf, normaliseChoices } from '#widgets/workbench/cluster-form/start.ts';
 
 const FIRST = choicesOf({ cluster: 'pair-qdevice' });
 

@@ -1,10 +1,10 @@
 /** The picture, the web interface, the replication arrow and the downtime agree about a node that is cut off. */
 import { describe, expect, it } from 'vitest';
-import { parseFault } from '../../../../../src/course/script/directives.ts';
-import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
-import { simulationOf } from '../../../../../src/course/start/simulation.ts';
-import { isWebInterfaceUp } from '../../../../../src/course/web-interface/press.ts';
-import { clusterView } from '../../../../../src/widgets/workbench/picture/model/index.ts';
+import { parseFault } from '#course/script/directives.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { isWebInterfaceUp } from '#course/web-interface/press.ts';
+import { clusterView } from '#widgets/workbench/picture/model/index.ts';
 
 function open(cluster: string) {
   const simulation = simulationOf({ ...DUAL_NODE, cluster });

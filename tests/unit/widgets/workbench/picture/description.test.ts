@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { corruptInputs, toggleInputs } from '../../../../../src/course/models/faults/inputs.ts';
+import { corruptInputs, toggleInputs } from '#course/models/faults/inputs.ts';
 import {
   type FailureKind,
   type FailureMode,
@@ -7,10 +7,10 @@ import {
   keyOf,
   type Part,
   partsOf,
-} from '../../../../../src/course/models/faults/parts.ts';
-import { rackOf } from '../../../../../src/course/models/faults/rack.ts';
-import { describeCluster } from '../../../../../src/widgets/workbench/picture/model/description.ts';
-import { faultActions } from '../../../../../src/widgets/workbench/picture/model/index.ts';
+} from '#course/models/faults/parts.ts';
+import { rackOf } from '#course/models/faults/rack.ts';
+import { describeCluster } from '#widgets/workbench/picture/model/description.ts';
+import { faultActions } from '#widgets/workbench/picture/model/index.ts';
 import { Console } from '../../../shell/programs/system/console.ts';
 
 /** Builders of the keys that identify parts in the cluster picture. */

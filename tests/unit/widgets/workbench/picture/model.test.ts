@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
-import { simulationOf } from '../../../../../src/course/start/simulation.ts';
-import { startSimulation } from '../../../../../src/shell/simulation.ts';
-import type { World } from '../../../../../src/simulator/cluster.ts';
-import { startDualNode } from '../../../../../src/simulator/experiments/dual-node.ts';
-import type { Input } from '../../../../../src/simulator/kernel/types.ts';
-import { LAB, labNode } from '../../../../../src/simulator/scenarios/lab-world.ts';
-import { clusterView, faultActions } from '../../../../../src/widgets/workbench/picture/model/index.ts';
-import { poolView } from '../../../../../src/widgets/workbench/picture/model/pools.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import type { World } from '#simulator/cluster.ts';
+import { startDualNode } from '#simulator/experiments/dual-node.ts';
+import type { Input } from '#simulator/kernel/types.ts';
+import { LAB, labNode } from '#simulator/scenarios/lab-world.ts';
+import { clusterView, faultActions } from '#widgets/workbench/picture/model/index.ts';
+import { poolView } from '#widgets/workbench/picture/model/pools.ts';
 
 function operate(simulation: { readonly world: World; apply(input: Input): void }) {
   const view = (conceal = false) => clusterView(simulation.world, 'en', conceal);

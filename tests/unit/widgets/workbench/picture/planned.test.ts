@@ -1,11 +1,11 @@
 /** A planned stop, restart or migration is never drawn as a failure, and a failure always is. */
 import { expect, it } from 'vitest';
-import { simulationOf } from '../../../../../src/course/start/simulation.ts';
-import type { Input } from '../../../../../src/simulator/kernel/types.ts';
-import { clusterView, faultActions } from '../../../../../src/widgets/workbench/picture/model/index.ts';
-import { lanesOf } from '../../../../../src/widgets/workbench/timeline/lanes.ts';
-import { storyView } from '../../../../../src/widgets/workbench/timeline/story-view.ts';
-import { timelineTexts } from '../../../../../src/widgets/workbench/timeline/texts.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import type { Input } from '#simulator/kernel/types.ts';
+import { clusterView, faultActions } from '#widgets/workbench/picture/model/index.ts';
+import { lanesOf } from '#widgets/workbench/timeline/lanes.ts';
+import { storyView } from '#widgets/workbench/timeline/story-view.ts';
+import { timelineTexts } from '#widgets/workbench/timeline/texts.ts';
 
 function start(ha: boolean) {
   const guest = { memoryMib: 512, storage: 'vmdata', diskGib: 8, replication: { schedule: '*/5' }, ha };

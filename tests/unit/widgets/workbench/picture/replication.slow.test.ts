@@ -1,17 +1,17 @@
 /** Healthy replication never reads as broken in the cluster picture, and broken replication always does. */
 import { describe, expect, it } from 'vitest';
-import { DemoPlayer } from '../../../../../src/course/demo/player.ts';
-import { isHostUnit } from '../../../../../src/course/models/faults/parts.ts';
-import { rackOf } from '../../../../../src/course/models/faults/rack.ts';
-import { simulationTarget } from '../../../../../src/course/script/target.ts';
-import { DUAL_NODE, GUESTS } from '../../../../../src/course/start/presets.ts';
-import { simulationOf } from '../../../../../src/course/start/simulation.ts';
-import type { Start } from '../../../../../src/course/start/start.ts';
-import type { World } from '../../../../../src/simulator/cluster.ts';
-import { loadExercise } from '../../../../../src/site/exercises/index.ts';
-import { describeCluster } from '../../../../../src/widgets/workbench/picture/model/description.ts';
-import { clusterView, faultActions } from '../../../../../src/widgets/workbench/picture/model/index.ts';
-import { openSessions } from '../../../../../src/widgets/workbench/scene/cluster-scene.ts';
+import { DemoPlayer } from '#course/demo/player.ts';
+import { isHostUnit } from '#course/models/faults/parts.ts';
+import { rackOf } from '#course/models/faults/rack.ts';
+import { simulationTarget } from '#course/script/target.ts';
+import { DUAL_NODE, GUESTS } from '#course/start/presets.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import type { Start } from '#course/start/start.ts';
+import type { World } from '#simulator/cluster.ts';
+import { loadExercise } from '#site/exercises/index.ts';
+import { describeCluster } from '#widgets/workbench/picture/model/description.ts';
+import { clusterView, faultActions } from '#widgets/workbench/picture/model/index.ts';
+import { openSessions } from '#widgets/workbench/scene/cluster-scene.ts';
 
 const WITHOUT_JOBS: Start = { ...DUAL_NODE, workload: { ...DUAL_NODE.workload, guests: GUESTS } };
 const TRIO: Start = { ...DUAL_NODE, cluster: 'trio' };

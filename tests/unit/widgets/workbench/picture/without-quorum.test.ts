@@ -1,10 +1,10 @@
 /** The replicas in the picture are those on the disks, whichever nodes can still read `/etc/pve`. */
 import { describe, expect, it } from 'vitest';
-import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
-import { simulationOf } from '../../../../../src/course/start/simulation.ts';
-import type { Start } from '../../../../../src/course/start/start.ts';
-import { describeCluster } from '../../../../../src/widgets/workbench/picture/model/description.ts';
-import { clusterView, faultActions } from '../../../../../src/widgets/workbench/picture/model/index.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import type { Start } from '#course/start/start.ts';
+import { describeCluster } from '#widgets/workbench/picture/model/description.ts';
+import { clusterView, faultActions } from '#widgets/workbench/picture/model/index.ts';
 
 const TRIO: Start = { ...DUAL_NODE, cluster: 'trio' };
 

@@ -1,9 +1,9 @@
 /** Tests when a run is saved, and which of several tabs saves it. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { Ownership } from '../../../../../src/widgets/ui/progress/ownership.ts';
-import { ProgressStore } from '../../../../../src/widgets/ui/progress/store.ts';
-import { Autosave } from '../../../../../src/widgets/workbench/scene/autosave.ts';
-import { asOwner, ownerships } from '../../../../../src/widgets/workbench/scene/owner.ts';
+import { Ownership } from '#widgets/ui/progress/ownership.ts';
+import { ProgressStore } from '#widgets/ui/progress/store.ts';
+import { Autosave } from '#widgets/workbench/scene/autosave.ts';
+import { asOwner, ownerships } from '#widgets/workbench/scene/owner.ts';
 import { toyScene } from './toy-scene.ts';
 
 let stored: string | null;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { startSimulation } from '../../../../../src/shell/simulation.ts';
-import type { Input } from '../../../../../src/simulator/kernel/types.ts';
-import { followRun } from '../../../../../src/widgets/workbench/scene/follow-run.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import type { Input } from '#simulator/kernel/types.ts';
+import { followRun } from '#widgets/workbench/scene/follow-run.ts';
 
 const SCENARIO = 'pair-qdevice';
 const begin = () => {

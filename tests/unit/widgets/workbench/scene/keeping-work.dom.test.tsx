@@ -1,11 +1,11 @@
 import { act, fireEvent, render } from '@testing-library/preact/pure';
 import { expect, it, vi } from 'vitest';
-import { encodePlainRun } from '../../../../../src/course/run/saved-run.ts';
-import { followAddress, writePart } from '../../../../../src/widgets/ui/frame/address.ts';
-import { fragmentTo } from '../../../../../src/widgets/ui/frame/fragment.ts';
-import { savedFields, savePart } from '../../../../../src/widgets/ui/frame/saved-part.ts';
-import { SceneNotice } from '../../../../../src/widgets/workbench/scene/SceneNotice.tsx';
-import { useExercise } from '../../../../../src/widgets/workbench/useExercise.ts';
+import { encodePlainRun } from '#course/run/saved-run.ts';
+import { followAddress, writePart } from '#widgets/ui/frame/address.ts';
+import { fragmentTo } from '#widgets/ui/frame/fragment.ts';
+import { savedFields, savePart } from '#widgets/ui/frame/saved-part.ts';
+import { SceneNotice } from '#widgets/workbench/scene/SceneNotice.tsx';
+import { useExercise } from '#widgets/workbench/useExercise.ts';
 import { playFrames } from '../../../support/dom.ts';
 import { inLanguage } from '../../../support/language.ts';
 import { toyScene } from './toy-scene.ts';

@@ -1,11 +1,11 @@
 import { afterAll, describe, expect, it, vi } from 'vitest';
-import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
-import type { Start } from '../../../../../src/course/start/start.ts';
-import { catalog } from '../../../../../src/shell/programs/catalog.ts';
-import { programs } from '../../../../../src/shell/programs/index.ts';
-import { ProgramTable } from '../../../../../src/shell/programs/program-table.ts';
-import { familiesToPrefetch } from '../../../../../src/shell/programs/registry.ts';
-import { type ClusterScene, openScene } from '../../../../../src/widgets/workbench/scene/page-scenes.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
+import type { Start } from '#course/start/start.ts';
+import { catalog } from '#shell/programs/catalog.ts';
+import { programs } from '#shell/programs/index.ts';
+import { ProgramTable } from '#shell/programs/program-table.ts';
+import { familiesToPrefetch } from '#shell/programs/registry.ts';
+import { type ClusterScene, openScene } from '#widgets/workbench/scene/page-scenes.ts';
 
 /**
  * Each line needs a different program family, mostly after a side effect and with a name quoted so that prefetching
@@ -27,8 +27,8 @@ const LINES = [
 /** A scene as on a freshly loaded page. */
 async function lazyPage(scenario: string | Start) {
   vi.resetModules();
-  const fresh = await import('../../../../../src/widgets/workbench/scene/page-scenes.ts');
-  const { registry } = await import('../../../../../src/shell/programs/registry.ts');
+  const fresh = await import('#widgets/workbench/scene/page-scenes.ts');
+  const { registry } = await import('#shell/programs/registry.ts');
   const scene = fresh.openScene('lazy', { scenario, lang: 'en', programs: 'on-demand' });
   await scene.wake();
   return { scene, registry };
@@ -84,9 +84,7 @@ describe('programs on demand', LONG_TIMEOUT, () => {
 
   it('complete a line after their download, and never run a line from before a reset', async () => {
     const { scene, registry } = await lazyPage('pair');
-    const { terminalControllerOf } = await import(
-      '../../../../../src/widgets/workbench/terminal/terminal-controller.ts'
-    );
+    const { terminalControllerOf } = await import('#widgets/workbench/terminal/terminal-controller.ts');
     const terminals = terminalControllerOf(scene, ['PMX1']);
     terminals.insert('PMX1', 'zpool scr');
     terminals.press('PMX1', { name: 'Tab', ctrl: false, alt: false });
@@ -116,9 +114,9 @@ describe('rules on demand', LONG_TIMEOUT, () => {
   /** The rules that the latest `lazyPage` has loaded. */
   async function loadedRules(): Promise<readonly string[]> {
     const rules = {
-      ceph: (await import('../../../../../src/simulator/ceph/on-demand.ts')).cephRules,
-      migration: (await import('../../../../../src/simulator/migration/on-demand.ts')).migrationSteps,
-      replication: (await import('../../../../../src/simulator/replication/on-demand.ts')).replicationSteps,
+      ceph: (await import('#simulator/ceph/on-demand.ts')).cephRules,
+      migration: (await import('#simulator/migration/on-demand.ts')).migrationSteps,
+      replication: (await import('#simulator/replication/on-demand.ts')).replicationSteps,
     };
     return Object.entries(rules).flatMap(([name, functions]) => {
       try {

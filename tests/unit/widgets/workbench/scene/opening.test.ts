@@ -1,9 +1,9 @@
 import { describe, expect, it, vi } from 'vitest';
-import { replayRun } from '../../../../../src/course/run/replay.ts';
-import { encodeRun, type UncheckedRun } from '../../../../../src/course/run/saved-run.ts';
-import { NotLoaded } from '../../../../../src/simulator/kernel/not-loaded.ts';
-import { Simulation } from '../../../../../src/simulator/kernel/simulation.ts';
-import type { Subsystem } from '../../../../../src/simulator/kernel/types.ts';
+import { replayRun } from '#course/run/replay.ts';
+import { encodeRun, type UncheckedRun } from '#course/run/saved-run.ts';
+import { NotLoaded } from '#simulator/kernel/not-loaded.ts';
+import { Simulation } from '#simulator/kernel/simulation.ts';
+import type { Subsystem } from '#simulator/kernel/types.ts';
 import { type ToyWorld, toyDefinition } from '../../../simulator/kernel/toy-subsystem.ts';
 import { toyScene } from './toy-scene.ts';
 

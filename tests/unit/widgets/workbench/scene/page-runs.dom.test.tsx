@@ -1,11 +1,11 @@
 /** The run that a workbench page opens: its own saved one, or the pool of a ZFS widget's link. */
 import { afterEach, expect, it } from 'vitest';
-import FromAToB from '../../../../../src/widgets/explorables/zfs/expand-pool/FromAToB.tsx';
-import RemoveCheck from '../../../../../src/widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
-import FillLevel from '../../../../../src/widgets/explorables/zfs/fill-level/FillLevel.tsx';
-import { savedFields, workId } from '../../../../../src/widgets/ui/frame/saved-part.ts';
-import { progressStore } from '../../../../../src/widgets/ui/progress/store.ts';
-import FreeWorkbench from '../../../../../src/widgets/workbench/FreeWorkbench.tsx';
+import FromAToB from '#widgets/explorables/zfs/expand-pool/FromAToB.tsx';
+import RemoveCheck from '#widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
+import FillLevel from '#widgets/explorables/zfs/fill-level/FillLevel.tsx';
+import { savedFields, workId } from '#widgets/ui/frame/saved-part.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
+import FreeWorkbench from '#widgets/workbench/FreeWorkbench.tsx';
 import { stubProperty } from '../../../support/dom.ts';
 import { unfold } from '../../explorables/widget-page.ts';
 import {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { outcomeOf } from '../../../../../src/course/run/outcome.ts';
-import { decodeRun } from '../../../../../src/course/run/saved-run.ts';
-import { openScene } from '../../../../../src/widgets/workbench/scene/page-scenes.ts';
-import { quickSave } from '../../../../../src/widgets/workbench/scene/quick-save.ts';
+import { outcomeOf } from '#course/run/outcome.ts';
+import { decodeRun } from '#course/run/saved-run.ts';
+import { openScene } from '#widgets/workbench/scene/page-scenes.ts';
+import { quickSave } from '#widgets/workbench/scene/quick-save.ts';
 
 async function sceneAfter(lines: readonly string[]) {
   const scene = openScene('test', { scenario: 'pair', lang: 'en' });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { TICK_MS } from '../../../../../src/widgets/workbench/scene/page-clock.ts';
-import { type ClusterScene, openScene } from '../../../../../src/widgets/workbench/scene/page-scenes.ts';
+import { TICK_MS } from '#widgets/workbench/scene/page-clock.ts';
+import { type ClusterScene, openScene } from '#widgets/workbench/scene/page-scenes.ts';
 
 function redrawsWithin(scene: ClusterScene, realMs: number): number {
   const before = scene.redraws.value;

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { Simulation } from '../../../../../src/simulator/kernel/simulation.ts';
+import { Simulation } from '#simulator/kernel/simulation.ts';
 import { type ToyWorld, toyDefinition } from '../../../simulator/kernel/toy-subsystem.ts';
 import { toyRuntime, toyScene } from './toy-scene.ts';
 

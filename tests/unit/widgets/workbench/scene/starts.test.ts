@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { answersOn } from '../../../../../src/course/exercise/facts/cluster.ts';
-import { outcomeOf } from '../../../../../src/course/run/outcome.ts';
-import { decodeRun, encodeRun } from '../../../../../src/course/run/saved-run.ts';
-import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
-import type { Start } from '../../../../../src/course/start/start.ts';
-import { createWhatIfRun } from '../../../../../src/widgets/workbench/timeline/what-if-run.ts';
+import { answersOn } from '#course/exercise/facts/cluster.ts';
+import { outcomeOf } from '#course/run/outcome.ts';
+import { decodeRun, encodeRun } from '#course/run/saved-run.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
+import type { Start } from '#course/start/start.ts';
+import { createWhatIfRun } from '#widgets/workbench/timeline/what-if-run.ts';
 import { openRun } from '../../../course/run/open-run.ts';
 import { SEVEN_NODES } from '../../../course/start/custom-cluster.ts';
 import { type ClusterScene, openScene } from './open-scene.ts';

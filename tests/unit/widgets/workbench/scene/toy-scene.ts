@@ -1,9 +1,9 @@
 /** Creates scenes on the kernel tests' toy simulation, which is much cheaper than a cluster. */
-import { fingerprintOf } from '../../../../../src/course/base/fingerprint.ts';
-import { encodeRun, readRun } from '../../../../../src/course/run/saved-run.ts';
-import { Simulation } from '../../../../../src/simulator/kernel/simulation.ts';
-import type { SceneRuntime } from '../../../../../src/widgets/workbench/scene/runtime.ts';
-import { Scene, type SceneConfig } from '../../../../../src/widgets/workbench/scene/scene.ts';
+import { fingerprintOf } from '#course/base/fingerprint.ts';
+import { encodeRun, readRun } from '#course/run/saved-run.ts';
+import { Simulation } from '#simulator/kernel/simulation.ts';
+import type { SceneRuntime } from '#widgets/workbench/scene/runtime.ts';
+import { Scene, type SceneConfig } from '#widgets/workbench/scene/scene.ts';
 import { type ToyWorld, toyDefinition } from '../../../simulator/kernel/toy-subsystem.ts';
 
 export function toyRuntime(make = () => new Simulation(toyDefinition)): SceneRuntime<ToyWorld> {

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { yieldToPage } from '../../../../../src/widgets/workbench/scene/script-target.ts';
+import { yieldToPage } from '#widgets/workbench/scene/script-target.ts';
 import { toyScene } from './toy-scene.ts';
 
 const count = (name: string) => ({ kind: 'toy.count', name });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { editEcho } from '../../../../../src/widgets/workbench/terminal/announce-line.ts';
+import { editEcho } from '#widgets/workbench/terminal/announce-line.ts';
 
 const line = (marked: string) => ({ text: marked.replace('|', ''), cursor: marked.indexOf('|') });
 

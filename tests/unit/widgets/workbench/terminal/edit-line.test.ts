@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { redraw, type ShownLine } from '../../../../../src/widgets/workbench/terminal/edit-line.ts';
+import { redraw, type ShownLine } from '#widgets/workbench/terminal/edit-line.ts';
 
 const ESC = String.fromCharCode(27);
 const TOKEN = new RegExp(`${ESC}\\[(\\d*)([ACJ])|[\\s\\S]`, 'g');

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isShellKey, keyOf } from '../../../../../src/widgets/workbench/terminal/keys.ts';
+import { isShellKey, keyOf } from '#widgets/workbench/terminal/keys.ts';
 
 describe("a key in the terminal's plain input field", () => {
   const event = (name: string, held: Partial<KeyboardEvent> = {}) => ({

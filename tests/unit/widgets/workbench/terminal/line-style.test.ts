@@ -1,9 +1,5 @@
 import { expect, test } from 'vitest';
-import {
-  firstChunk,
-  isHighlighted,
-  splitPrompt,
-} from '../../../../../src/widgets/workbench/terminal/line-style.ts';
+import { firstChunk, isHighlighted, splitPrompt } from '#widgets/workbench/terminal/line-style.ts';
 
 test('prompt and command are separated, and output that resembles them is not', () => {
   expect(splitPrompt('root@hv-a:/etc/pve# ls # all')).toEqual({

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { chunksToDraw } from '../../../../../src/widgets/workbench/terminal/screen.ts';
+import { chunksToDraw } from '#widgets/workbench/terminal/screen.ts';
 
 const chunk = (text: string, session = 'PMX1') => ({ session, stream: 'stdout', text });
 

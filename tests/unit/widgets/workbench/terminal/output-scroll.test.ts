@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { tallOutput } from '../../../../../src/widgets/workbench/terminal/output-scroll.ts';
+import { tallOutput } from '#widgets/workbench/terminal/output-scroll.ts';
 
 const lines = ['earlier', 'root@PMX1:~# count', ...Array.from({ length: 12 }, (_, at) => `line ${at + 1}.`)];
 const size = { columns: 80, rows: 6 };

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { OutputChunk } from '../../../../../src/shell/types.ts';
-import { newLines } from '../../../../../src/widgets/workbench/terminal/new-lines.ts';
-import { Painter } from '../../../../../src/widgets/workbench/terminal/painter.ts';
+import type { OutputChunk } from '#shell/types.ts';
+import { newLines } from '#widgets/workbench/terminal/new-lines.ts';
+import { Painter } from '#widgets/workbench/terminal/painter.ts';
 
 const chunk = (seq: number, text: string, session = 'PMX1'): OutputChunk => ({
   seq,

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
-import type { ClusterScene } from '../../../../../src/widgets/workbench/scene/page-scenes.ts';
-import { TerminalController } from '../../../../../src/widgets/workbench/terminal/terminal-controller.ts';
+import type { ClusterScene } from '#widgets/workbench/scene/page-scenes.ts';
+import { TerminalController } from '#widgets/workbench/terminal/terminal-controller.ts';
 import { openScene } from '../scene/open-scene.ts';
 
 let scene: ClusterScene;

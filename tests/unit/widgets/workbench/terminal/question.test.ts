@@ -1,12 +1,8 @@
 import { expect, it } from 'vitest';
-import { startSimulation } from '../../../../../src/shell/simulation.ts';
-import {
-  fieldName,
-  newOutput,
-  spokenOutput,
-} from '../../../../../src/widgets/workbench/terminal/question.ts';
-import { SessionReader } from '../../../../../src/widgets/workbench/terminal/session-view.ts';
-import { terminalTexts } from '../../../../../src/widgets/workbench/terminal/texts.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import { fieldName, newOutput, spokenOutput } from '#widgets/workbench/terminal/question.ts';
+import { SessionReader } from '#widgets/workbench/terminal/session-view.ts';
+import { terminalTexts } from '#widgets/workbench/terminal/texts.ts';
 
 const USUAL_NAME = 'Command line on PMX1';
 

@@ -1,9 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import {
-  EMPTY_SCREEN,
-  screenOf,
-  writeToScreen,
-} from '../../../../../src/widgets/workbench/terminal/screen.ts';
+import { EMPTY_SCREEN, screenOf, writeToScreen } from '#widgets/workbench/terminal/screen.ts';
 
 const shown = (text: string) => writeToScreen(EMPTY_SCREEN, text);
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { startSimulation } from '../../../../../src/shell/simulation.ts';
-import { SessionReader } from '../../../../../src/widgets/workbench/terminal/session-view.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import { SessionReader } from '#widgets/workbench/terminal/session-view.ts';
 
 it('returns the same view object until its own session changes', () => {
   const simulation = startSimulation('pair');

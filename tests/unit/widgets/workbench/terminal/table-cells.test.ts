@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { tableCells } from '../../../../../src/widgets/workbench/terminal/table-cells.ts';
+import { tableCells } from '#widgets/workbench/terminal/table-cells.ts';
 
 const TABLE = [
   '      VMID NAME                 STATUS     MEM(MB)   ',

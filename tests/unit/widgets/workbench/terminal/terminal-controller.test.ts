@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { loadCompletion } from '../../../../../src/widgets/workbench/terminal/completer.ts';
-import { type Screen, screenOf } from '../../../../../src/widgets/workbench/terminal/screen.ts';
-import { TerminalController } from '../../../../../src/widgets/workbench/terminal/terminal-controller.ts';
+import { loadCompletion } from '#widgets/workbench/terminal/completer.ts';
+import { type Screen, screenOf } from '#widgets/workbench/terminal/screen.ts';
+import { TerminalController } from '#widgets/workbench/terminal/terminal-controller.ts';
 import { type ClusterScene, openScene } from '../scene/open-scene.ts';
 
 const transcript = ({ lines, last }: Screen) => [...lines, last].join('\n').trimEnd();

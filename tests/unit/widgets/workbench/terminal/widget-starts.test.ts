@@ -1,33 +1,26 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { presetDesigns } from '../../../../../src/course/models/capacity-calculator/presets.ts';
-import { replayGame } from '../../../../../src/course/models/expand-pool/game.ts';
-import {
-  gameOfRequest,
-  puzzleNames,
-  puzzles,
-} from '../../../../../src/course/models/expand-pool/plan-request.ts';
-import { problemsOf } from '../../../../../src/course/models/pool-setup/problems.ts';
-import { isAuxiliary, purposeOf } from '../../../../../src/course/models/pool-setup/purpose.ts';
-import { startSimulation } from '../../../../../src/shell/simulation.ts';
-import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
-import { vdevName as shownName } from '../../../../../src/simulator/zfs/planner/format.ts';
-import { wholeDiskBytes } from '../../../../../src/simulator/zfs/vdev/device.ts';
-import { vdevName } from '../../../../../src/simulator/zfs/vdev/names.ts';
-import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
-import { capacityStart } from '../../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
-import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/expand-pool/Details.tsx';
-import {
-  REMOVALS,
-  removalCodec,
-} from '../../../../../src/widgets/explorables/zfs/expand-pool/removal-link.ts';
-import { fillStart } from '../../../../../src/widgets/explorables/zfs/fill-level/FillLevel.tsx';
-import { openSessions } from '../../../../../src/widgets/workbench/scene/cluster-scene.ts';
+import { presetDesigns } from '#course/models/capacity-calculator/presets.ts';
+import { replayGame } from '#course/models/expand-pool/game.ts';
+import { gameOfRequest, puzzleNames, puzzles } from '#course/models/expand-pool/plan-request.ts';
+import { problemsOf } from '#course/models/pool-setup/problems.ts';
+import { isAuxiliary, purposeOf } from '#course/models/pool-setup/purpose.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import { zfsSandboxName } from '#simulator/scenarios/zfs-sandbox-name.ts';
+import { vdevName as shownName } from '#simulator/zfs/planner/format.ts';
+import { wholeDiskBytes } from '#simulator/zfs/vdev/device.ts';
+import { vdevName } from '#simulator/zfs/vdev/names.ts';
+import { leavesOf, liveTopLevels } from '#simulator/zfs/vdev/tree.ts';
+import { capacityStart } from '#widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
+import { sandboxStart } from '#widgets/explorables/zfs/expand-pool/Details.tsx';
+import { REMOVALS, removalCodec } from '#widgets/explorables/zfs/expand-pool/removal-link.ts';
+import { fillStart } from '#widgets/explorables/zfs/fill-level/FillLevel.tsx';
+import { openSessions } from '#widgets/workbench/scene/cluster-scene.ts';
 import {
   decodeZfsSandboxStart,
   encodeZfsSandboxStart,
   type ZfsSandboxStart,
-} from '../../../../../src/widgets/workbench/scene/zfs-sandbox-link.ts';
+} from '#widgets/workbench/scene/zfs-sandbox-link.ts';
 import { removalPools } from '../../../course/models/expand-pool/removal-pools.ts';
 
 /** Starts the linked ZFS sandbox and runs the link's commands. Returns the pool, the output and the disks. */

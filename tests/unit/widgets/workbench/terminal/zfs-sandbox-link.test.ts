@@ -1,16 +1,16 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isPoolHealthy } from '../../../../../src/course/exercise/facts/cluster.ts';
-import { writeCommand } from '../../../../../src/course/models/capacity-calculator/command-line.ts';
-import { presetDesigns } from '../../../../../src/course/models/capacity-calculator/presets.ts';
-import { OPENZFS_VERSIONS } from '../../../../../src/simulator/zfs/features.ts';
-import { fragmentTo, parseFragment, readPart } from '../../../../../src/widgets/ui/frame/fragment.ts';
+import { isPoolHealthy } from '#course/exercise/facts/cluster.ts';
+import { writeCommand } from '#course/models/capacity-calculator/command-line.ts';
+import { presetDesigns } from '#course/models/capacity-calculator/presets.ts';
+import { OPENZFS_VERSIONS } from '#simulator/zfs/features.ts';
+import { fragmentTo, parseFragment, readPart } from '#widgets/ui/frame/fragment.ts';
 import {
   decodeZfsSandboxStart,
   encodeZfsSandboxStart,
   startWithZfsSandbox,
   type ZfsSandboxStart,
-} from '../../../../../src/widgets/workbench/scene/zfs-sandbox-link.ts';
+} from '#widgets/workbench/scene/zfs-sandbox-link.ts';
 import { openScene } from '../scene/open-scene.ts';
 
 const disk = 4_000_787_030_016;

@@ -6,9 +6,9 @@ import {
   type TimeRange,
   ticksOf,
   timeRangeOf,
-} from '../../../../../src/widgets/workbench/timeline/lanes.ts';
-import type { StoryView } from '../../../../../src/widgets/workbench/timeline/story-view.ts';
-import { timelineTexts } from '../../../../../src/widgets/workbench/timeline/texts.ts';
+} from '#widgets/workbench/timeline/lanes.ts';
+import type { StoryView } from '#widgets/workbench/timeline/story-view.ts';
+import { timelineTexts } from '#widgets/workbench/timeline/texts.ts';
 
 const placeOf = (atMs: number, { fromMs, toMs }: TimeRange) => (atMs - fromMs) / (toMs - fromMs);
 

@@ -1,7 +1,7 @@
 /** The timeline shows a cluster's ordinary operations as well as its faults. */
 import { describe, expect, it } from 'vitest';
-import { ROOT_PASSWORD } from '../../../../../src/simulator/scenarios/root-password.ts';
-import { storyView } from '../../../../../src/widgets/workbench/timeline/story-view.ts';
+import { ROOT_PASSWORD } from '#simulator/scenarios/root-password.ts';
+import { storyView } from '#widgets/workbench/timeline/story-view.ts';
 import { Console } from '../../../shell/programs/system/console.ts';
 
 /** `setup` runs on PMX1 before the timeline starts. */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
-import { simulationOf } from '../../../../../src/course/start/simulation.ts';
-import { positionAt, segmentsOf, timeAt } from '../../../../../src/widgets/workbench/timeline/phases.ts';
-import { storyView } from '../../../../../src/widgets/workbench/timeline/story-view.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
+import { simulationOf } from '#course/start/simulation.ts';
+import { positionAt, segmentsOf, timeAt } from '#widgets/workbench/timeline/phases.ts';
+import { storyView } from '#widgets/workbench/timeline/story-view.ts';
 
 const simulation = simulationOf(DUAL_NODE);
 simulation.apply({ kind: 'advance', ms: 10_000 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { storyView } from '../../../../../src/widgets/workbench/timeline/story-view.ts';
+import { storyView } from '#widgets/workbench/timeline/story-view.ts';
 import { haCluster, SETTLED_MS } from '../../../shell/programs/ha-manager/ha-cluster.ts';
 
 describe('the story of a scene', () => {

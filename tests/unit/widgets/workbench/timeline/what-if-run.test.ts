@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { SavedRun } from '../../../../../src/course/run/saved-run.ts';
-import { startSimulation } from '../../../../../src/shell/simulation.ts';
-import type { Input } from '../../../../../src/simulator/kernel/types.ts';
-import { storyView } from '../../../../../src/widgets/workbench/timeline/story-view.ts';
-import { changesFor, createWhatIfRun } from '../../../../../src/widgets/workbench/timeline/what-if-run.ts';
+import type { SavedRun } from '#course/run/saved-run.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import type { Input } from '#simulator/kernel/types.ts';
+import { storyView } from '#widgets/workbench/timeline/story-view.ts';
+import { changesFor, createWhatIfRun } from '#widgets/workbench/timeline/what-if-run.ts';
 
 const MINUTE_MS = 60_000;
 

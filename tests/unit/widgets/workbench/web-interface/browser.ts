@@ -1,13 +1,13 @@
 /** Test helpers that start a cluster and compute what a node's web interface shows. */
-import { NEW_BROWSER, tabOf } from '../../../../../src/course/web-interface/browser.ts';
-import { kindOf } from '../../../../../src/course/web-interface/menus.ts';
-import type { PresetName } from '../../../../../src/simulator/scenarios/presets.ts';
-import { clusterViewTexts } from '../../../../../src/widgets/workbench/web-interface/texts.ts';
+import { NEW_BROWSER, tabOf } from '#course/web-interface/browser.ts';
+import { kindOf } from '#course/web-interface/menus.ts';
+import type { PresetName } from '#simulator/scenarios/presets.ts';
+import { clusterViewTexts } from '#widgets/workbench/web-interface/texts.ts';
 import {
   interfaceModelOf,
   panelOf,
   withoutStaleReferences,
-} from '../../../../../src/widgets/workbench/web-interface/view-model.ts';
+} from '#widgets/workbench/web-interface/view-model.ts';
 import { terminalOf } from '../../../shell/programs/pvecm-terminal.ts';
 
 export function cellTexts({ cells }): string[] {

@@ -1,6 +1,6 @@
 import { Search, X } from 'lucide-preact';
 import { expect, it } from 'vitest';
-import { elementsOf } from '../../../../../src/widgets/workbench/web-interface/Icon.tsx';
+import { elementsOf } from '#widgets/workbench/web-interface/Icon.tsx';
 
 it("joins the paths of Lucide's icons and keeps their other shapes", () => {
   expect(elementsOf(X)).toEqual([['path', { d: 'M0 0M18 6 6 18M0 0m6 6 12 12' }]]);

@@ -1,8 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import {
-  deferClick,
-  flushClicks,
-} from '../../../../../src/widgets/workbench/web-interface/pending-clicks.ts';
+import { deferClick, flushClicks } from '#widgets/workbench/web-interface/pending-clicks.ts';
 
 class Control {
   isConnected = true;

@@ -1,11 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { taskDescription } from '../../../../../src/widgets/workbench/web-interface/task-description.ts';
-import {
-  clusterLogTable,
-  clusterTaskTable,
-  taskView,
-} from '../../../../../src/widgets/workbench/web-interface/task-log.ts';
-import { contextMenuOf, panelOf } from '../../../../../src/widgets/workbench/web-interface/view-model.ts';
+import { taskDescription } from '#widgets/workbench/web-interface/task-description.ts';
+import { clusterLogTable, clusterTaskTable, taskView } from '#widgets/workbench/web-interface/task-log.ts';
+import { contextMenuOf, panelOf } from '#widgets/workbench/web-interface/view-model.ts';
 import { cellTexts, webInterfaceOf } from './browser.ts';
 
 function pairWithVm() {

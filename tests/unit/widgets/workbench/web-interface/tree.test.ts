@@ -1,10 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { TreeItem } from '../../../../../src/widgets/workbench/web-interface/tree/item.ts';
-import {
-  moveInTree,
-  typeAheadTarget,
-  visibleItems,
-} from '../../../../../src/widgets/workbench/web-interface/tree/keys.ts';
+import type { TreeItem } from '#widgets/workbench/web-interface/tree/item.ts';
+import { moveInTree, typeAheadTarget, visibleItems } from '#widgets/workbench/web-interface/tree/keys.ts';
 
 const item = (id: string, level: number, parent?: string, hasChildren = false): TreeItem => ({
   id,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
-import { tabOf } from '../../../../../src/course/web-interface/browser.ts';
-import { makeGesture } from '../../../../../src/course/web-interface/make-gesture.ts';
-import { clickTargetOf } from '../../../../../src/widgets/workbench/web-interface/click-target.ts';
-import { watchRequests } from '../../../../../src/widgets/workbench/web-interface/watch-requests.ts';
+import { DUAL_NODE } from '#course/start/presets.ts';
+import { tabOf } from '#course/web-interface/browser.ts';
+import { makeGesture } from '#course/web-interface/make-gesture.ts';
+import { clickTargetOf } from '#widgets/workbench/web-interface/click-target.ts';
+import { watchRequests } from '#widgets/workbench/web-interface/watch-requests.ts';
 import { openScene } from '../scene/open-scene.ts';
 
 /** Sends a request that takes simulated time and starts no task. */

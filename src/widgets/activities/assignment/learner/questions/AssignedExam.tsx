@@ -1,6 +1,6 @@
 /** The exam of an assignment: the written part without a time limit. Feedback is shown after submission. */
 
-import { useLang } from '#widgets/ui/frame/lang.ts';
+import { useLang } from '../../../../ui/frame/lang.ts';
 import { Written } from '../../../exam/Written.tsx';
 import { assignmentTexts } from '../../texts.ts';
 import { Outcome } from './Outcome.tsx';

@@ -1,22 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { evaluateExpression } from '../../../../../../src/availability/expression.ts';
-import {
-  asAvailability,
-  asRepair,
-  buildDiagramView,
-} from '../../../../../../src/course/models/block-diagram/model.ts';
-import { readDiagram, writeDiagram } from '../../../../../../src/course/models/block-diagram/notation.ts';
-import { nameOf } from '../../../../../../src/course/models/block-diagram/tree.ts';
-import {
-  selectionText,
-  summaryText,
-} from '../../../../../../src/widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
+import { evaluateExpression } from '#availability/expression.ts';
+import { asAvailability, asRepair, buildDiagramView } from '#course/models/block-diagram/model.ts';
+import { readDiagram, writeDiagram } from '#course/models/block-diagram/notation.ts';
+import { nameOf } from '#course/models/block-diagram/tree.ts';
+import { selectionText, summaryText } from '#widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
 import {
   type BlockDiagramPreset,
   paletteBlock,
   presetDiagrams,
-} from '../../../../../../src/widgets/explorables/availability/block-diagram/presets.ts';
-import { blockDiagramTexts } from '../../../../../../src/widgets/explorables/availability/block-diagram/texts.ts';
+} from '#widgets/explorables/availability/block-diagram/presets.ts';
+import { blockDiagramTexts } from '#widgets/explorables/availability/block-diagram/texts.ts';
 
 const text = blockDiagramTexts('de');
 const preset = (name: BlockDiagramPreset) => presetDiagrams(text)[name];

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { blocksOf, nodesOf, validateDiagram } from '../../../../../../src/availability/diagram.ts';
+import { blocksOf, nodesOf, validateDiagram } from '#availability/diagram.ts';
 import {
   addInParallel,
   addInSeries,
@@ -12,15 +12,15 @@ import {
   setBlock,
   setKind,
   setRedundant,
-} from '../../../../../../src/course/models/block-diagram/edit.ts';
-import { readDiagram, writeDiagram } from '../../../../../../src/course/models/block-diagram/notation.ts';
-import { type Group, selectableId } from '../../../../../../src/course/models/block-diagram/tree.ts';
+} from '#course/models/block-diagram/edit.ts';
+import { readDiagram, writeDiagram } from '#course/models/block-diagram/notation.ts';
+import { type Group, selectableId } from '#course/models/block-diagram/tree.ts';
 import {
   palette,
   paletteBlock,
   presetDiagrams,
-} from '../../../../../../src/widgets/explorables/availability/block-diagram/presets.ts';
-import { blockDiagramTexts } from '../../../../../../src/widgets/explorables/availability/block-diagram/texts.ts';
+} from '#widgets/explorables/availability/block-diagram/presets.ts';
+import { blockDiagramTexts } from '#widgets/explorables/availability/block-diagram/texts.ts';
 
 const text = blockDiagramTexts('en');
 const chain = presetDiagrams(text).chain;

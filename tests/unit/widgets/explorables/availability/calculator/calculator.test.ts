@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { assert, describe, expect, it } from 'vitest';
-import { slideClasses } from '../../../../../../src/availability/classes.ts';
-import { readDuration } from '../../../../../../src/availability/notation/duration.ts';
-import { hoursOf, timeUnits } from '../../../../../../src/availability/notation/time-unit.ts';
+import { slideClasses } from '#availability/classes.ts';
+import { readDuration } from '#availability/notation/duration.ts';
+import { hoursOf, timeUnits } from '#availability/notation/time-unit.ts';
 import {
   type CalculatorSettings,
   calculate,
@@ -11,25 +11,22 @@ import {
   soughtKinds,
   timeRange,
   yearLengths,
-} from '../../../../../../src/course/models/calculator/model.ts';
-import { shownTime } from '../../../../../../src/course/models/calculator/values.ts';
-import { LANGUAGES } from '../../../../../../src/i18n/language.ts';
+} from '#course/models/calculator/model.ts';
+import { shownTime } from '#course/models/calculator/values.ts';
+import { LANGUAGES } from '#i18n/language.ts';
 import {
   OFFERS,
   toggleOffer,
   withBaseline,
-} from '../../../../../../src/widgets/explorables/availability/calculator/comparison.ts';
+} from '#widgets/explorables/availability/calculator/comparison.ts';
 import {
   adviceText,
   assumptionText,
   questionText,
   summaryText,
-} from '../../../../../../src/widgets/explorables/availability/calculator/sentences.ts';
-import {
-  calculatorCodec,
-  calculatorPresets,
-} from '../../../../../../src/widgets/explorables/availability/calculator/settings.ts';
-import type { Fields } from '../../../../../../src/widgets/ui/frame/fragment.ts';
+} from '#widgets/explorables/availability/calculator/sentences.ts';
+import { calculatorCodec, calculatorPresets } from '#widgets/explorables/availability/calculator/settings.ts';
+import type { Fields } from '#widgets/ui/frame/fragment.ts';
 
 const { server, failover, conventions: close } = calculatorPresets;
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');

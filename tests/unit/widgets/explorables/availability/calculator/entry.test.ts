@@ -1,28 +1,21 @@
 import * as fc from 'fast-check';
 import { assert, describe, expect, it } from 'vitest';
-import { readPercent } from '../../../../../../src/availability/notation/percent.ts';
-import { calculate, goalRange } from '../../../../../../src/course/models/calculator/model.ts';
-import {
-  repairOf,
-  shownAvailability,
-  shownTime,
-} from '../../../../../../src/course/models/calculator/values.ts';
-import { LANGUAGES } from '../../../../../../src/i18n/language.ts';
-import type { CalculatorState } from '../../../../../../src/widgets/explorables/availability/calculator/comparison.ts';
-import { readDowntime } from '../../../../../../src/widgets/explorables/availability/calculator/downtime-entry.ts';
+import { readPercent } from '#availability/notation/percent.ts';
+import { calculate, goalRange } from '#course/models/calculator/model.ts';
+import { repairOf, shownAvailability, shownTime } from '#course/models/calculator/values.ts';
+import { LANGUAGES } from '#i18n/language.ts';
+import type { CalculatorState } from '#widgets/explorables/availability/calculator/comparison.ts';
+import { readDowntime } from '#widgets/explorables/availability/calculator/downtime-entry.ts';
 import {
   applyDefinitions,
   applyEntry,
   chooseSought,
   type Entry,
   entryIssue,
-} from '../../../../../../src/widgets/explorables/availability/calculator/entry.ts';
-import {
-  erratumText,
-  summarize,
-} from '../../../../../../src/widgets/explorables/availability/calculator/sentences.ts';
-import { calculatorPresets } from '../../../../../../src/widgets/explorables/availability/calculator/settings.ts';
-import { toolCodec } from '../../../../../../src/widgets/explorables/availability/calculator/tool-link.ts';
+} from '#widgets/explorables/availability/calculator/entry.ts';
+import { erratumText, summarize } from '#widgets/explorables/availability/calculator/sentences.ts';
+import { calculatorPresets } from '#widgets/explorables/availability/calculator/settings.ts';
+import { toolCodec } from '#widgets/explorables/availability/calculator/tool-link.ts';
 
 const { server, failover, conventions } = calculatorPresets;
 const plain = (text = '') => text.replace(/[\u00a0\u202f]/g, ' ');

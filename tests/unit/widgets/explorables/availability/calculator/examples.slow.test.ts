@@ -1,26 +1,23 @@
 import { assert, describe, expect, it } from 'vitest';
-import { yearHours } from '../../../../../../src/availability/downtime.ts';
-import { hoursOf } from '../../../../../../src/availability/notation/time-unit.ts';
-import { COMMON_SHARE, SERVER } from '../../../../../../src/course/models/architecture/mean-times.ts';
-import { calculate } from '../../../../../../src/course/models/calculator/model.ts';
-import { PLANNED_FAILOVER_MINUTES } from '../../../../../../src/course/models/cluster/failover-seconds.ts';
-import { CLUSTERS, partsOf } from '../../../../../../src/course/three-architectures/clusters.ts';
-import { startWorld } from '../../../../../../src/course/three-architectures/start.ts';
-import type { MasterLocation } from '../../../../../../src/course/three-architectures/timeline.ts';
-import { playEpisode } from '../../../../../../src/course/three-architectures/years.ts';
+import { yearHours } from '#availability/downtime.ts';
+import { hoursOf } from '#availability/notation/time-unit.ts';
+import { COMMON_SHARE, SERVER } from '#course/models/architecture/mean-times.ts';
+import { calculate } from '#course/models/calculator/model.ts';
+import { PLANNED_FAILOVER_MINUTES } from '#course/models/cluster/failover-seconds.ts';
+import { CLUSTERS, partsOf } from '#course/three-architectures/clusters.ts';
+import { startWorld } from '#course/three-architectures/start.ts';
+import type { MasterLocation } from '#course/three-architectures/timeline.ts';
+import { playEpisode } from '#course/three-architectures/years.ts';
 import {
   ARCHITECTURE_RESULTS,
   talkText,
-} from '../../../../../../src/widgets/explorables/availability/calculator/architecture-results.ts';
+} from '#widgets/explorables/availability/calculator/architecture-results.ts';
 import {
   calculatorCodec,
   calculatorPresets,
   exampleOf,
-} from '../../../../../../src/widgets/explorables/availability/calculator/settings.ts';
-import {
-  requestOf,
-  yearsCodec,
-} from '../../../../../../src/widgets/explorables/availability/thousand-years/settings.ts';
+} from '#widgets/explorables/availability/calculator/settings.ts';
+import { requestOf, yearsCodec } from '#widgets/explorables/availability/thousand-years/settings.ts';
 
 describe('the architectures in the calculator', () => {
   const { rates } = requestOf(yearsCodec('years').initial, 1);

@@ -3,21 +3,15 @@ import {
   type CalculatorState,
   shareable,
   toggleOffer,
-} from '../../../../../../src/widgets/explorables/availability/calculator/comparison.ts';
+} from '#widgets/explorables/availability/calculator/comparison.ts';
 import {
   applyDefinitions,
   applyEntry,
   chooseSought,
-} from '../../../../../../src/widgets/explorables/availability/calculator/entry.ts';
-import {
-  FIELDS,
-  isSameCalculation,
-} from '../../../../../../src/widgets/explorables/availability/calculator/fields.ts';
-import {
-  calculatorCodec,
-  calculatorPresets,
-} from '../../../../../../src/widgets/explorables/availability/calculator/settings.ts';
-import { toolCodec } from '../../../../../../src/widgets/explorables/availability/calculator/tool-link.ts';
+} from '#widgets/explorables/availability/calculator/entry.ts';
+import { FIELDS, isSameCalculation } from '#widgets/explorables/availability/calculator/fields.ts';
+import { calculatorCodec, calculatorPresets } from '#widgets/explorables/availability/calculator/settings.ts';
+import { toolCodec } from '#widgets/explorables/availability/calculator/tool-link.ts';
 
 const { server } = calculatorPresets;
 /** Every setting differs from the calculator's initial one. */

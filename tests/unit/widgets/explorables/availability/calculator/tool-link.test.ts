@@ -1,22 +1,16 @@
 import { assert, describe, expect, it } from 'vitest';
-import { evaluateDiagram } from '../../../../../../src/availability/evaluate.ts';
-import { readDiagram } from '../../../../../../src/course/models/block-diagram/notation.ts';
+import { evaluateDiagram } from '#availability/evaluate.ts';
+import { readDiagram } from '#course/models/block-diagram/notation.ts';
 import {
   type CalculatorState,
   ownBaseline,
   toggleOffer,
-} from '../../../../../../src/widgets/explorables/availability/calculator/comparison.ts';
-import { applyEntry } from '../../../../../../src/widgets/explorables/availability/calculator/entry.ts';
-import { isSameCalculation } from '../../../../../../src/widgets/explorables/availability/calculator/fields.ts';
-import {
-  calculatorCodec,
-  calculatorPresets,
-} from '../../../../../../src/widgets/explorables/availability/calculator/settings.ts';
-import {
-  chainUrl,
-  toolCodec,
-} from '../../../../../../src/widgets/explorables/availability/calculator/tool-link.ts';
-import { embedCode } from '../../../../../../src/widgets/ui/frame/embed-code.ts';
+} from '#widgets/explorables/availability/calculator/comparison.ts';
+import { applyEntry } from '#widgets/explorables/availability/calculator/entry.ts';
+import { isSameCalculation } from '#widgets/explorables/availability/calculator/fields.ts';
+import { calculatorCodec, calculatorPresets } from '#widgets/explorables/availability/calculator/settings.ts';
+import { chainUrl, toolCodec } from '#widgets/explorables/availability/calculator/tool-link.ts';
+import { embedCode } from '#widgets/ui/frame/embed-code.ts';
 import {
   expandShortForm,
   formatFragment,
@@ -24,7 +18,7 @@ import {
   parseFragment,
   readPart,
   shorten,
-} from '../../../../../../src/widgets/ui/frame/fragment.ts';
+} from '#widgets/ui/frame/fragment.ts';
 import { fieldsOf, LINKS, SEVENTH_RELEASE, SIXTH_RELEASE } from '../../../../../released/samples.ts';
 
 const { server } = calculatorPresets;

@@ -1,16 +1,13 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { slideClasses } from '../../../../../../src/availability/classes.ts';
-import { fromAvailability } from '../../../../../../src/availability/step.ts';
+import { slideClasses } from '#availability/classes.ts';
+import { fromAvailability } from '#availability/step.ts';
 import {
   fillGrid,
   type RulerSettings,
   rulerViewOf,
-} from '../../../../../../src/widgets/explorables/availability/nines-ruler/model.ts';
-import {
-  rulerCodec,
-  summaryText,
-} from '../../../../../../src/widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
+} from '#widgets/explorables/availability/nines-ruler/model.ts';
+import { rulerCodec, summaryText } from '#widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
 import {
   availabilityAt,
   CLASS_SCALE,
@@ -18,8 +15,8 @@ import {
   positionOf,
   sliderStepOf,
   stepCount,
-} from '../../../../../../src/widgets/explorables/availability/nines-ruler/scale.ts';
-import type { Fields } from '../../../../../../src/widgets/ui/frame/fragment.ts';
+} from '#widgets/explorables/availability/nines-ruler/scale.ts';
+import type { Fields } from '#widgets/ui/frame/fragment.ts';
 
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');
 const year = (availability: number): RulerSettings => ({ availability, period: 'year' });

@@ -5,19 +5,19 @@ import {
   addOutage,
   changeOutage,
   splitLongest,
-} from '../../../../../../src/course/models/outage-timeline/edit.ts';
+} from '#course/models/outage-timeline/edit.ts';
 import {
   evaluateTimeline,
   maximumOutages,
   snapHours,
   type TimelineSettings,
-} from '../../../../../../src/course/models/outage-timeline/model.ts';
+} from '#course/models/outage-timeline/model.ts';
 import {
   timelineCodec,
   timelinePresets,
-} from '../../../../../../src/widgets/explorables/availability/outage-timeline/settings.ts';
-import { summaryText } from '../../../../../../src/widgets/explorables/availability/outage-timeline/summary.ts';
-import type { Fields } from '../../../../../../src/widgets/ui/frame/fragment.ts';
+} from '#widgets/explorables/availability/outage-timeline/settings.ts';
+import { summaryText } from '#widgets/explorables/availability/outage-timeline/summary.ts';
+import type { Fields } from '#widgets/ui/frame/fragment.ts';
 
 const { tight, server } = timelinePresets;
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');

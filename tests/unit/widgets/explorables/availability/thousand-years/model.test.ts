@@ -4,8 +4,8 @@ import {
   expectations,
   hoursOf,
   summarise,
-} from '../../../../../../src/widgets/explorables/availability/thousand-years/model.ts';
-import { yearsCodec } from '../../../../../../src/widgets/explorables/availability/thousand-years/settings.ts';
+} from '#widgets/explorables/availability/thousand-years/model.ts';
+import { yearsCodec } from '#widgets/explorables/availability/thousand-years/settings.ts';
 
 const { initial } = yearsCodec('years');
 

@@ -1,7 +1,7 @@
 import { act } from '@testing-library/preact/pure';
 import { expect, it, vi } from 'vitest';
-import { architectures } from '../../../../../../src/course/three-architectures/architectures.ts';
-import Years from '../../../../../../src/widgets/explorables/availability/thousand-years/Years.tsx';
+import { architectures } from '#course/three-architectures/architectures.ts';
+import Years from '#widgets/explorables/availability/thousand-years/Years.tsx';
 import { expectShown, open, press, tick } from '../../widget-page.ts';
 
 it('asks the worker for the chosen years, and sums up its results', async () => {

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { presetNames } from '../../../../../../src/course/three-architectures/timeline.ts';
+import { presetNames } from '#course/three-architectures/timeline.ts';
 import {
   ticksOf,
   wholeAxis,
   zoomedAxisOf,
-} from '../../../../../../src/widgets/explorables/availability/three-architectures/axis.ts';
+} from '#widgets/explorables/availability/three-architectures/axis.ts';
 import {
   type ArchitectureResult,
   momentText,
-} from '../../../../../../src/widgets/explorables/availability/three-architectures/result.ts';
+} from '#widgets/explorables/availability/three-architectures/result.ts';
 import {
   comparisonCodec,
   presetOf,
   presetSettings,
   timelineOf,
-} from '../../../../../../src/widgets/explorables/availability/three-architectures/settings.ts';
+} from '#widgets/explorables/availability/three-architectures/settings.ts';
 
 const codec = comparisonCodec('arena', presetSettings('F3'));
 

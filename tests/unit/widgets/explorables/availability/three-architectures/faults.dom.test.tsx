@@ -1,8 +1,8 @@
 /** The comparison's controls, and the results that they lead to. */
 import { expect, it, vi } from 'vitest';
-import { faultResults } from '../../../../../../src/site/worlds/fault-runs.ts';
-import { runComparisonJob } from '../../../../../../src/widgets/explorables/availability/three-architectures/job.ts';
-import ThreeArchitectures from '../../../../../../src/widgets/explorables/availability/three-architectures/ThreeArchitectures.tsx';
+import { faultResults } from '#site/worlds/fault-runs.ts';
+import { runComparisonJob } from '#widgets/explorables/availability/three-architectures/job.ts';
+import ThreeArchitectures from '#widgets/explorables/availability/three-architectures/ThreeArchitectures.tsx';
 import { prepareProgress, rereadProgress } from '../../../study/saved-progress.ts';
 import {
   button,

@@ -5,14 +5,14 @@ import {
   withChanges,
   withFileWritten,
   withNodeCount,
-} from '../../../../../../src/widgets/explorables/cluster/quorum/model.ts';
+} from '#widgets/explorables/cluster/quorum/model.ts';
 import {
   clusterSettings,
   codecFor,
   PRESETS,
   type Settings,
-} from '../../../../../../src/widgets/explorables/cluster/quorum/settings.ts';
-import { describeOutcome } from '../../../../../../src/widgets/explorables/cluster/quorum/texts.ts';
+} from '#widgets/explorables/cluster/quorum/settings.ts';
+import { describeOutcome } from '#widgets/explorables/cluster/quorum/texts.ts';
 import { inject, nodeName, startCluster, viewOf, wait } from '../../../../simulator/quorum/cluster.ts';
 
 const tones = (settings: Settings) =>

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { QUESTION_DESIGN } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
-import { designGroups } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/groups.ts';
+import { QUESTION_DESIGN } from '#widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
+import { designGroups } from '#widgets/explorables/zfs/capacity-calculator/groups.ts';
 
 it.each([
   [128, 1, { data: 4, parity: 2, padding: 0 }],

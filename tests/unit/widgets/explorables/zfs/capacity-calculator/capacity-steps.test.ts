@@ -1,20 +1,12 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import {
-  capacityOf,
-  effectiveBytes,
-} from '../../../../../../src/course/models/capacity-calculator/capacity.ts';
-import { withDisks } from '../../../../../../src/course/models/capacity-calculator/layouts.ts';
-import { capacityViewOf } from '../../../../../../src/course/models/capacity-calculator/model.ts';
-import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
-import {
-  blockSizeKinds,
-  blockSizes,
-  type Design,
-  diskCatalogue,
-} from '../../../../../../src/course/models/pool-setup/design.ts';
-import { capacityStepsOf } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/capacity-steps.ts';
-import { decimalText } from '../../../../../../src/widgets/ui/text/byte-text.ts';
+import { capacityOf, effectiveBytes } from '#course/models/capacity-calculator/capacity.ts';
+import { withDisks } from '#course/models/capacity-calculator/layouts.ts';
+import { capacityViewOf } from '#course/models/capacity-calculator/model.ts';
+import { presetDesigns } from '#course/models/capacity-calculator/presets.ts';
+import { blockSizeKinds, blockSizes, type Design, diskCatalogue } from '#course/models/pool-setup/design.ts';
+import { capacityStepsOf } from '#widgets/explorables/zfs/capacity-calculator/capacity-steps.ts';
+import { decimalText } from '#widgets/ui/text/byte-text.ts';
 import { anyDesign } from './designs.ts';
 
 const settings = fc.record({

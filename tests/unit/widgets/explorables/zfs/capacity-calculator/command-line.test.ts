@@ -1,14 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  commandNotes,
-  readCommand,
-  writeCommand,
-} from '../../../../../../src/course/models/capacity-calculator/command-line.ts';
-import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
-import { problemsOf } from '../../../../../../src/course/models/pool-setup/problems.ts';
-import { capacityCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
-import type { Fields } from '../../../../../../src/widgets/ui/frame/fragment.ts';
+import { commandNotes, readCommand, writeCommand } from '#course/models/capacity-calculator/command-line.ts';
+import { presetDesigns } from '#course/models/capacity-calculator/presets.ts';
+import { problemsOf } from '#course/models/pool-setup/problems.ts';
+import { capacityCodec } from '#widgets/explorables/zfs/capacity-calculator/settings.ts';
+import type { Fields } from '#widgets/ui/frame/fragment.ts';
 import { anyDesign } from './designs.ts';
 
 const six = presetDesigns['six-raidz2'];

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
-import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
-import { type Design, diskCatalogue } from '../../../../../../src/course/models/pool-setup/design.ts';
-import { vdevKinds } from '../../../../../../src/course/models/pool-setup/edit.ts';
-import { type VdevRow, withRows } from '../../../../../../src/course/models/pool-setup/rows.ts';
+import { presetDesigns } from '#course/models/capacity-calculator/presets.ts';
+import { type Design, diskCatalogue } from '#course/models/pool-setup/design.ts';
+import { vdevKinds } from '#course/models/pool-setup/edit.ts';
+import { type VdevRow, withRows } from '#course/models/pool-setup/rows.ts';
 
 const anyBytes = fc.oneof(
   fc.constantFrom(...Object.values(diskCatalogue), 18e12),

@@ -1,25 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { capacityAdapter } from '../../../../../../src/course/models/capacity-calculator/adapter.ts';
-import { writeCommand } from '../../../../../../src/course/models/capacity-calculator/command-line.ts';
-import { poolState } from '../../../../../../src/course/models/capacity-calculator/failure.ts';
-import { layoutsOf } from '../../../../../../src/course/models/capacity-calculator/layouts.ts';
-import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
-import { diskCatalogue, unassignedSlots } from '../../../../../../src/course/models/pool-setup/design.ts';
-import { problemsOf } from '../../../../../../src/course/models/pool-setup/problems.ts';
-import {
-  editGroup,
-  groupRows,
-  suggestRow,
-  ungroupRows,
-} from '../../../../../../src/course/models/pool-setup/row-groups.ts';
-import {
-  layoutOfRow,
-  toRows,
-  type VdevRow,
-  withRows,
-} from '../../../../../../src/course/models/pool-setup/rows.ts';
-import { diskName } from '../../../../../../src/simulator/hardware/disk-name.ts';
-import { purposeRule } from '../../../../../../src/widgets/explorables/zfs/pool-setup/purpose-text.ts';
+import { capacityAdapter } from '#course/models/capacity-calculator/adapter.ts';
+import { writeCommand } from '#course/models/capacity-calculator/command-line.ts';
+import { poolState } from '#course/models/capacity-calculator/failure.ts';
+import { layoutsOf } from '#course/models/capacity-calculator/layouts.ts';
+import { presetDesigns } from '#course/models/capacity-calculator/presets.ts';
+import { diskCatalogue, unassignedSlots } from '#course/models/pool-setup/design.ts';
+import { problemsOf } from '#course/models/pool-setup/problems.ts';
+import { editGroup, groupRows, suggestRow, ungroupRows } from '#course/models/pool-setup/row-groups.ts';
+import { layoutOfRow, toRows, type VdevRow, withRows } from '#course/models/pool-setup/rows.ts';
+import { diskName } from '#simulator/hardware/disk-name.ts';
+import { purposeRule } from '#widgets/explorables/zfs/pool-setup/purpose-text.ts';
 
 const six = presetDesigns['six-raidz2'];
 const row = (kind: VdevRow['kind'], count: number): VdevRow => ({ kind, count, sizes: [diskCatalogue.hdd4] });

@@ -2,20 +2,17 @@
 
 import { h } from 'preact';
 import { expect, it } from 'vitest';
-import {
-  capacityOf,
-  effectiveBytes,
-} from '../../../../../../src/course/models/capacity-calculator/capacity.ts';
-import { writeCommand } from '../../../../../../src/course/models/capacity-calculator/command-line.ts';
-import { layoutsOf, withDisks } from '../../../../../../src/course/models/capacity-calculator/layouts.ts';
-import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
-import { type Design, diskCatalogue } from '../../../../../../src/course/models/pool-setup/design.ts';
-import { toRows, withRows } from '../../../../../../src/course/models/pool-setup/rows.ts';
-import { zfsSandboxName } from '../../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
-import { LayoutTable } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/LayoutTable.tsx';
-import { capacityCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
-import { useLinkedSettings } from '../../../../../../src/widgets/ui/frame/useLinkedSettings.ts';
-import { decimalText } from '../../../../../../src/widgets/ui/text/byte-text.ts';
+import { capacityOf, effectiveBytes } from '#course/models/capacity-calculator/capacity.ts';
+import { writeCommand } from '#course/models/capacity-calculator/command-line.ts';
+import { layoutsOf, withDisks } from '#course/models/capacity-calculator/layouts.ts';
+import { presetDesigns } from '#course/models/capacity-calculator/presets.ts';
+import { type Design, diskCatalogue } from '#course/models/pool-setup/design.ts';
+import { toRows, withRows } from '#course/models/pool-setup/rows.ts';
+import { zfsSandboxName } from '#simulator/scenarios/zfs-sandbox-name.ts';
+import { LayoutTable } from '#widgets/explorables/zfs/capacity-calculator/LayoutTable.tsx';
+import { capacityCodec } from '#widgets/explorables/zfs/capacity-calculator/settings.ts';
+import { useLinkedSettings } from '#widgets/ui/frame/useLinkedSettings.ts';
+import { decimalText } from '#widgets/ui/text/byte-text.ts';
 import { Console } from '../../../../shell/programs/system/console.ts';
 import { htmlIn } from '../../../../support/language.ts';
 

@@ -5,17 +5,13 @@ import {
   layoutKey,
   layoutsOf,
   withDisks,
-} from '../../../../../../src/course/models/capacity-calculator/layouts.ts';
-import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
-import {
-  type Design,
-  diskCatalogue,
-  maxRackSlots,
-} from '../../../../../../src/course/models/pool-setup/design.ts';
-import { problemsOf } from '../../../../../../src/course/models/pool-setup/problems.ts';
-import { toRows, withRows } from '../../../../../../src/course/models/pool-setup/rows.ts';
-import { capacityCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
-import { describeVdevs } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/summary.ts';
+} from '#course/models/capacity-calculator/layouts.ts';
+import { presetDesigns } from '#course/models/capacity-calculator/presets.ts';
+import { type Design, diskCatalogue, maxRackSlots } from '#course/models/pool-setup/design.ts';
+import { problemsOf } from '#course/models/pool-setup/problems.ts';
+import { toRows, withRows } from '#course/models/pool-setup/rows.ts';
+import { capacityCodec } from '#widgets/explorables/zfs/capacity-calculator/settings.ts';
+import { describeVdevs } from '#widgets/explorables/zfs/capacity-calculator/summary.ts';
 import { anyDesign } from './designs.ts';
 
 const { hdd4, hdd8, ssd960 } = diskCatalogue;

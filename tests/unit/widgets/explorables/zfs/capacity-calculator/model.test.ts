@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { capacityOf } from '../../../../../../src/course/models/capacity-calculator/capacity.ts';
-import { capacityViewOf } from '../../../../../../src/course/models/capacity-calculator/model.ts';
-import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
+import { capacityOf } from '#course/models/capacity-calculator/capacity.ts';
+import { capacityViewOf } from '#course/models/capacity-calculator/model.ts';
+import { presetDesigns } from '#course/models/capacity-calculator/presets.ts';
 import { anyDesign } from './designs.ts';
 
 const TIB = 2 ** 40;

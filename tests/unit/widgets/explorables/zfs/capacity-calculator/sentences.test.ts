@@ -1,24 +1,21 @@
 import * as fc from 'fast-check';
 import { h } from 'preact';
 import { describe, expect, it } from 'vitest';
-import { readCommand } from '../../../../../../src/course/models/capacity-calculator/command-line.ts';
-import { capacityViewOf } from '../../../../../../src/course/models/capacity-calculator/model.ts';
-import { moveCommand } from '../../../../../../src/course/models/capacity-calculator/move-command.ts';
-import {
-  type CapacityPreset,
-  presetDesigns,
-} from '../../../../../../src/course/models/capacity-calculator/presets.ts';
-import type { Lang } from '../../../../../../src/i18n/language.ts';
-import { capacityStepsOf } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/capacity-steps.ts';
-import { shareText } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/labels.ts';
-import { NextMoves } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/NextMoves.tsx';
+import { readCommand } from '#course/models/capacity-calculator/command-line.ts';
+import { capacityViewOf } from '#course/models/capacity-calculator/model.ts';
+import { moveCommand } from '#course/models/capacity-calculator/move-command.ts';
+import { type CapacityPreset, presetDesigns } from '#course/models/capacity-calculator/presets.ts';
+import type { Lang } from '#i18n/language.ts';
+import { capacityStepsOf } from '#widgets/explorables/zfs/capacity-calculator/capacity-steps.ts';
+import { shareText } from '#widgets/explorables/zfs/capacity-calculator/labels.ts';
+import { NextMoves } from '#widgets/explorables/zfs/capacity-calculator/NextMoves.tsx';
 import {
   issueSentence,
   refusalText,
   replicationSentence,
-} from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/refusal-text.ts';
-import { sectorSentence } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/SectorGrid.tsx';
-import { summaryText } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/summary.ts';
+} from '#widgets/explorables/zfs/capacity-calculator/refusal-text.ts';
+import { sectorSentence } from '#widgets/explorables/zfs/capacity-calculator/SectorGrid.tsx';
+import { summaryText } from '#widgets/explorables/zfs/capacity-calculator/summary.ts';
 import { htmlIn } from '../../../../support/language.ts';
 import { anyDesign } from './designs.ts';
 

@@ -1,14 +1,14 @@
 /** The command of a random design must do in the simulated shell what the capacity tool says. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { writeCommand } from '../../../../../../src/course/models/capacity-calculator/command-line.ts';
-import { capacityViewOf } from '../../../../../../src/course/models/capacity-calculator/model.ts';
-import { versions } from '../../../../../../src/course/models/pool-setup/design.ts';
-import { isData } from '../../../../../../src/course/models/pool-setup/purpose.ts';
-import { overridableText } from '../../../../../../src/shell/programs/zpool/spec-text.ts';
-import { zfsSandboxName } from '../../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
-import { vdevName } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/labels.ts';
-import { zfsSizeText } from '../../../../../../src/widgets/ui/text/zfs-size-text.ts';
+import { writeCommand } from '#course/models/capacity-calculator/command-line.ts';
+import { capacityViewOf } from '#course/models/capacity-calculator/model.ts';
+import { versions } from '#course/models/pool-setup/design.ts';
+import { isData } from '#course/models/pool-setup/purpose.ts';
+import { overridableText } from '#shell/programs/zpool/spec-text.ts';
+import { zfsSandboxName } from '#simulator/scenarios/zfs-sandbox-name.ts';
+import { vdevName } from '#widgets/explorables/zfs/capacity-calculator/labels.ts';
+import { zfsSizeText } from '#widgets/ui/text/zfs-size-text.ts';
 import { Console } from '../../../../shell/programs/system/console.ts';
 import { anyDesign } from './designs.ts';
 

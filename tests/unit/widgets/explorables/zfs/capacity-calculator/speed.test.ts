@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { writeCommand } from '../../../../../../src/course/models/capacity-calculator/command-line.ts';
-import { capacityViewOf } from '../../../../../../src/course/models/capacity-calculator/model.ts';
-import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
-import { poolSpeed, vdevSpeed } from '../../../../../../src/course/models/capacity-calculator/speed.ts';
-import { capacityCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
+import { writeCommand } from '#course/models/capacity-calculator/command-line.ts';
+import { capacityViewOf } from '#course/models/capacity-calculator/model.ts';
+import { presetDesigns } from '#course/models/capacity-calculator/presets.ts';
+import { poolSpeed, vdevSpeed } from '#course/models/capacity-calculator/speed.ts';
+import { capacityCodec } from '#widgets/explorables/zfs/capacity-calculator/settings.ts';
 import { anyDesign } from './designs.ts';
 
 const speedKinds = ['randomRead', 'randomWrite', 'streamRead', 'streamWrite'] as const;

@@ -1,23 +1,12 @@
 import { expect, it } from 'vitest';
-import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
-import { puzzles } from '../../../../../../src/course/models/expand-pool/plan-request.ts';
-import { capacityCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
-import { planCodec } from '../../../../../../src/widgets/explorables/zfs/expand-pool/plan-link.ts';
-import {
-  REMOVALS,
-  removalCodec,
-} from '../../../../../../src/widgets/explorables/zfs/expand-pool/removal-link.ts';
-import {
-  decodePool,
-  encodePool,
-} from '../../../../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
-import { hasWrongChecksum, withChecksum } from '../../../../../../src/widgets/ui/frame/checksum.ts';
-import {
-  encodeFields,
-  parseFragment,
-  readPart,
-  trimPunctuation,
-} from '../../../../../../src/widgets/ui/frame/fragment.ts';
+import { presetDesigns } from '#course/models/capacity-calculator/presets.ts';
+import { puzzles } from '#course/models/expand-pool/plan-request.ts';
+import { capacityCodec } from '#widgets/explorables/zfs/capacity-calculator/settings.ts';
+import { planCodec } from '#widgets/explorables/zfs/expand-pool/plan-link.ts';
+import { REMOVALS, removalCodec } from '#widgets/explorables/zfs/expand-pool/removal-link.ts';
+import { decodePool, encodePool } from '#widgets/explorables/zfs/pool-setup/pool-link.ts';
+import { hasWrongChecksum, withChecksum } from '#widgets/ui/frame/checksum.ts';
+import { encodeFields, parseFragment, readPart, trimPunctuation } from '#widgets/ui/frame/fragment.ts';
 import { gameCodec } from './opened-tool.ts';
 
 const game = gameCodec('tool', 'free');

@@ -1,17 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { gameAdapter } from '../../../../../../src/course/models/expand-pool/adapter.ts';
-import { stepsOf } from '../../../../../../src/course/models/expand-pool/commands.ts';
-import { positionOf } from '../../../../../../src/course/models/expand-pool/game.ts';
-import { parseMove } from '../../../../../../src/course/models/expand-pool/move.ts';
-import { planScript } from '../../../../../../src/course/models/expand-pool/plan-script.ts';
-import { poolKey } from '../../../../../../src/simulator/zfs/planner/state.ts';
-import { drop, grab, OUTSIDE } from '../../../../../../src/widgets/explorables/zfs/expand-pool/draft.ts';
-import { factsOf } from '../../../../../../src/widgets/explorables/zfs/expand-pool/facts.ts';
-import {
-  failureTestInput,
-  gameViewOf,
-} from '../../../../../../src/widgets/explorables/zfs/expand-pool/game-view.ts';
-import { groupsOf } from '../../../../../../src/widgets/explorables/zfs/expand-pool/groups.ts';
+import { gameAdapter } from '#course/models/expand-pool/adapter.ts';
+import { stepsOf } from '#course/models/expand-pool/commands.ts';
+import { positionOf } from '#course/models/expand-pool/game.ts';
+import { parseMove } from '#course/models/expand-pool/move.ts';
+import { planScript } from '#course/models/expand-pool/plan-script.ts';
+import { poolKey } from '#simulator/zfs/planner/state.ts';
+import { drop, grab, OUTSIDE } from '#widgets/explorables/zfs/expand-pool/draft.ts';
+import { factsOf } from '#widgets/explorables/zfs/expand-pool/facts.ts';
+import { failureTestInput, gameViewOf } from '#widgets/explorables/zfs/expand-pool/game-view.ts';
+import { groupsOf } from '#widgets/explorables/zfs/expand-pool/groups.ts';
 import { detailsOn, feedbackOn, gameCodec } from './opened-tool.ts';
 
 const drawnDisks = (view) =>

@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, within } from '@testing-library/preact/pure';
 import { describe, expect, it } from 'vitest';
-import CapacityCalculator from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
-import { adoptParts } from '../../../../../../src/widgets/ui/frame/address.ts';
+import CapacityCalculator from '#widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
+import { adoptParts } from '#widgets/ui/frame/address.ts';
 import { listText, statusText, TWO_MIRRORS, TWO_MIRRORS_LIST } from '../../../../support/pool-outputs.ts';
 import { enterText, open, openPasteField, paste } from './pasting.tsx';
 import { commands, preparePage, press, screen, textsOf } from './tool-page.ts';

@@ -1,11 +1,11 @@
 import { cleanup, fireEvent, render } from '@testing-library/preact/pure';
 import { expect, it } from 'vitest';
-import { capacityAdapter } from '../../../../../../src/course/models/capacity-calculator/adapter.ts';
-import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
-import ExpansionGame from '../../../../../../src/widgets/explorables/zfs/expand-pool/ExpansionGame.tsx';
-import { encodePool } from '../../../../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
-import { adoptParts } from '../../../../../../src/widgets/ui/frame/address.ts';
-import { encodeFields } from '../../../../../../src/widgets/ui/frame/fragment.ts';
+import { capacityAdapter } from '#course/models/capacity-calculator/adapter.ts';
+import { presetDesigns } from '#course/models/capacity-calculator/presets.ts';
+import ExpansionGame from '#widgets/explorables/zfs/expand-pool/ExpansionGame.tsx';
+import { encodePool } from '#widgets/explorables/zfs/pool-setup/pool-link.ts';
+import { adoptParts } from '#widgets/ui/frame/address.ts';
+import { encodeFields } from '#widgets/ui/frame/fragment.ts';
 import { commands, preparePage, press, screen, textsOf } from './tool-page.ts';
 
 preparePage();

@@ -1,9 +1,9 @@
 import { assert, expect, it } from 'vitest';
-import { usableBytes } from '../../../../../../src/course/models/expand-pool/capacity.ts';
-import { positionOf } from '../../../../../../src/course/models/expand-pool/game.ts';
-import { parseMove } from '../../../../../../src/course/models/expand-pool/move.ts';
-import { factsOf } from '../../../../../../src/widgets/explorables/zfs/expand-pool/facts.ts';
-import { gameViewOf } from '../../../../../../src/widgets/explorables/zfs/expand-pool/game-view.ts';
+import { usableBytes } from '#course/models/expand-pool/capacity.ts';
+import { positionOf } from '#course/models/expand-pool/game.ts';
+import { parseMove } from '#course/models/expand-pool/move.ts';
+import { factsOf } from '#widgets/explorables/zfs/expand-pool/facts.ts';
+import { gameViewOf } from '#widgets/explorables/zfs/expand-pool/game-view.ts';
 import { detailsOn, feedbackOn, gameCodec, toolOf } from './opened-tool.ts';
 
 function viewOf(fields: Record<string, string>, planned?: string) {

@@ -1,14 +1,14 @@
 /** Moves in the pool tool: in the puzzles, in the reader's own pool, in a plan and for a removal. */
 import { fireEvent } from '@testing-library/preact/pure';
 import { expect, it } from 'vitest';
-import { applyMove } from '../../../../../../src/course/models/expand-pool/apply.ts';
-import { initialPool, LEVELS } from '../../../../../../src/course/models/expand-pool/levels.ts';
-import { formatMove } from '../../../../../../src/course/models/expand-pool/move.ts';
-import { solve } from '../../../../../../src/course/models/expand-pool/solver.ts';
-import { vdevName } from '../../../../../../src/simulator/zfs/planner/format.ts';
-import ExpansionGame from '../../../../../../src/widgets/explorables/zfs/expand-pool/ExpansionGame.tsx';
-import FromAToB from '../../../../../../src/widgets/explorables/zfs/expand-pool/FromAToB.tsx';
-import RemoveCheck from '../../../../../../src/widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
+import { applyMove } from '#course/models/expand-pool/apply.ts';
+import { initialPool, LEVELS } from '#course/models/expand-pool/levels.ts';
+import { formatMove } from '#course/models/expand-pool/move.ts';
+import { solve } from '#course/models/expand-pool/solver.ts';
+import { vdevName } from '#simulator/zfs/planner/format.ts';
+import ExpansionGame from '#widgets/explorables/zfs/expand-pool/ExpansionGame.tsx';
+import FromAToB from '#widgets/explorables/zfs/expand-pool/FromAToB.tsx';
+import RemoveCheck from '#widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
 import {
   button,
   choose,

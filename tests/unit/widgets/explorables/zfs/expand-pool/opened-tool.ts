@@ -1,21 +1,15 @@
 /** Opens the pool tool on given settings, without a browser. */
 
 import { h } from 'preact';
-import type { Game } from '../../../../../../src/course/models/expand-pool/game.ts';
-import { EXAMPLE } from '../../../../../../src/course/models/expand-pool/own-pool.ts';
-import type { Lang } from '../../../../../../src/i18n/language.ts';
-import { Details } from '../../../../../../src/widgets/explorables/zfs/expand-pool/Details.tsx';
-import { EXTRAS } from '../../../../../../src/widgets/explorables/zfs/expand-pool/extras.ts';
-import {
-  type Feedback,
-  feedbackOf,
-} from '../../../../../../src/widgets/explorables/zfs/expand-pool/feedback.ts';
-import type { GameView } from '../../../../../../src/widgets/explorables/zfs/expand-pool/game-view.ts';
-import {
-  type Settings,
-  toolCodec,
-} from '../../../../../../src/widgets/explorables/zfs/expand-pool/settings.ts';
-import { type Tool, useTool } from '../../../../../../src/widgets/explorables/zfs/expand-pool/useTool.ts';
+import type { Game } from '#course/models/expand-pool/game.ts';
+import { EXAMPLE } from '#course/models/expand-pool/own-pool.ts';
+import type { Lang } from '#i18n/language.ts';
+import { Details } from '#widgets/explorables/zfs/expand-pool/Details.tsx';
+import { EXTRAS } from '#widgets/explorables/zfs/expand-pool/extras.ts';
+import { type Feedback, feedbackOf } from '#widgets/explorables/zfs/expand-pool/feedback.ts';
+import type { GameView } from '#widgets/explorables/zfs/expand-pool/game-view.ts';
+import { type Settings, toolCodec } from '#widgets/explorables/zfs/expand-pool/settings.ts';
+import { type Tool, useTool } from '#widgets/explorables/zfs/expand-pool/useTool.ts';
 import { htmlIn } from '../../../../support/language.ts';
 
 /** The codec of `<ExpansionGame>`. */

@@ -1,8 +1,8 @@
 import { cleanup, fireEvent, render } from '@testing-library/preact/pure';
 import { expect, it } from 'vitest';
-import { ExpandPool } from '../../../../../../src/widgets/explorables/zfs/expand-pool/ExpandPool.tsx';
-import { EXTRAS } from '../../../../../../src/widgets/explorables/zfs/expand-pool/extras.ts';
-import { adoptParts } from '../../../../../../src/widgets/ui/frame/address.ts';
+import { ExpandPool } from '#widgets/explorables/zfs/expand-pool/ExpandPool.tsx';
+import { EXTRAS } from '#widgets/explorables/zfs/expand-pool/extras.ts';
+import { adoptParts } from '#widgets/ui/frame/address.ts';
 import { inLanguage } from '../../../../support/language.ts';
 import {
   datasetText,

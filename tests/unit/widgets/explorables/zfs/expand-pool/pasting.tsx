@@ -1,7 +1,7 @@
 /** Opens the pool tool, and pastes a pool into it. */
 import { cleanup, fireEvent, render } from '@testing-library/preact/pure';
-import ExpansionGame from '../../../../../../src/widgets/explorables/zfs/expand-pool/ExpansionGame.tsx';
-import { adoptParts } from '../../../../../../src/widgets/ui/frame/address.ts';
+import ExpansionGame from '#widgets/explorables/zfs/expand-pool/ExpansionGame.tsx';
+import { adoptParts } from '#widgets/ui/frame/address.ts';
 import { press, screen } from './tool-page.ts';
 
 export function open(hash: string) {

@@ -1,25 +1,25 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { runSync } from '../../../../../../src/course/base/task.ts';
-import { taskOf } from '../../../../../../src/course/models/expand-pool/change.ts';
-import { planLayout } from '../../../../../../src/course/models/expand-pool/plan.ts';
+import { runSync } from '#course/base/task.ts';
+import { taskOf } from '#course/models/expand-pool/change.ts';
+import { planLayout } from '#course/models/expand-pool/plan.ts';
 import {
   gameOfRequest,
   type PlanRequest,
   type PuzzleName,
   puzzleNames,
   puzzles,
-} from '../../../../../../src/course/models/expand-pool/plan-request.ts';
-import { diskCatalogue, versions } from '../../../../../../src/course/models/pool-setup/design.ts';
-import { vdevKinds } from '../../../../../../src/course/models/pool-setup/edit.ts';
-import { diskCount, MAX_USED } from '../../../../../../src/course/models/pool-setup/rows.ts';
-import type { Lang } from '../../../../../../src/i18n/language.ts';
-import { factsOf } from '../../../../../../src/widgets/explorables/zfs/expand-pool/facts.ts';
-import { feedbackOf } from '../../../../../../src/widgets/explorables/zfs/expand-pool/feedback.ts';
-import { planCodec } from '../../../../../../src/widgets/explorables/zfs/expand-pool/plan-link.ts';
-import { planFeedback } from '../../../../../../src/widgets/explorables/zfs/expand-pool/plan-text.ts';
-import { ifValid } from '../../../../../../src/widgets/explorables/zfs/expand-pool/settings.ts';
-import { beginSearch } from '../../../../../../src/widgets/explorables/zfs/expand-pool/usePlan.ts';
+} from '#course/models/expand-pool/plan-request.ts';
+import { diskCatalogue, versions } from '#course/models/pool-setup/design.ts';
+import { vdevKinds } from '#course/models/pool-setup/edit.ts';
+import { diskCount, MAX_USED } from '#course/models/pool-setup/rows.ts';
+import type { Lang } from '#i18n/language.ts';
+import { factsOf } from '#widgets/explorables/zfs/expand-pool/facts.ts';
+import { feedbackOf } from '#widgets/explorables/zfs/expand-pool/feedback.ts';
+import { planCodec } from '#widgets/explorables/zfs/expand-pool/plan-link.ts';
+import { planFeedback } from '#widgets/explorables/zfs/expand-pool/plan-text.ts';
+import { ifValid } from '#widgets/explorables/zfs/expand-pool/settings.ts';
+import { beginSearch } from '#widgets/explorables/zfs/expand-pool/usePlan.ts';
 import { planOf } from '../../../../course/models/expand-pool/planned.ts';
 import { toolOf } from './opened-tool.ts';
 

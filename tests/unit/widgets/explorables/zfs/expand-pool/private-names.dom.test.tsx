@@ -20,9 +20,7 @@ async function load(hash: string) {
   vi.resetModules();
   history.replaceState(null, '', hash);
   page = await import('@testing-library/preact/pure');
-  const { default: Tool } = await import(
-    '../../../../../../src/widgets/explorables/zfs/expand-pool/ExpansionGame.tsx'
-  );
+  const { default: Tool } = await import('#widgets/explorables/zfs/expand-pool/ExpansionGame.tsx');
   page.render(<Tool lang="en" level="free" />);
 }
 

@@ -1,21 +1,15 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { TROUBLES } from '../../../../../../src/course/models/expand-pool/apply.ts';
-import { obstructionOf } from '../../../../../../src/course/models/expand-pool/options.ts';
-import { otherChangesOf } from '../../../../../../src/course/models/expand-pool/other-changes.ts';
-import { diskCatalogue, versions } from '../../../../../../src/course/models/pool-setup/design.ts';
-import { purposes } from '../../../../../../src/course/models/pool-setup/purpose.ts';
-import { KINDS_WITHOUT_DRAID, MAX_USED } from '../../../../../../src/course/models/pool-setup/rows.ts';
-import type { Lang } from '../../../../../../src/i18n/language.ts';
-import { feedbackOf } from '../../../../../../src/widgets/explorables/zfs/expand-pool/feedback.ts';
-import {
-  REMOVALS,
-  removalCodec,
-} from '../../../../../../src/widgets/explorables/zfs/expand-pool/removal-link.ts';
-import {
-  ifValid,
-  type Settings,
-} from '../../../../../../src/widgets/explorables/zfs/expand-pool/settings.ts';
+import { TROUBLES } from '#course/models/expand-pool/apply.ts';
+import { obstructionOf } from '#course/models/expand-pool/options.ts';
+import { otherChangesOf } from '#course/models/expand-pool/other-changes.ts';
+import { diskCatalogue, versions } from '#course/models/pool-setup/design.ts';
+import { purposes } from '#course/models/pool-setup/purpose.ts';
+import { KINDS_WITHOUT_DRAID, MAX_USED } from '#course/models/pool-setup/rows.ts';
+import type { Lang } from '#i18n/language.ts';
+import { feedbackOf } from '#widgets/explorables/zfs/expand-pool/feedback.ts';
+import { REMOVALS, removalCodec } from '#widgets/explorables/zfs/expand-pool/removal-link.ts';
+import { ifValid, type Settings } from '#widgets/explorables/zfs/expand-pool/settings.ts';
 import { toolOf } from './opened-tool.ts';
 
 type Preset = keyof typeof REMOVALS;

@@ -6,12 +6,12 @@ import {
   freeExtents,
   type Store,
   searches,
-} from '../../../../../../src/course/models/fill-level/metaslab-store.ts';
-import { type FillSettings, fillView, runOf } from '../../../../../../src/course/models/fill-level/model.ts';
-import { fileKindNames } from '../../../../../../src/course/models/fill-level/workload.ts';
-import { lengthOf } from '../../../../../../src/simulator/zfs/space/ranges.ts';
-import { summaryText } from '../../../../../../src/widgets/explorables/zfs/fill-level/FillLevel.tsx';
-import { fillCodec, nextSeed } from '../../../../../../src/widgets/explorables/zfs/fill-level/settings.ts';
+} from '#course/models/fill-level/metaslab-store.ts';
+import { type FillSettings, fillView, runOf } from '#course/models/fill-level/model.ts';
+import { fileKindNames } from '#course/models/fill-level/workload.ts';
+import { lengthOf } from '#simulator/zfs/space/ranges.ts';
+import { summaryText } from '#widgets/explorables/zfs/fill-level/FillLevel.tsx';
+import { fillCodec, nextSeed } from '#widgets/explorables/zfs/fill-level/settings.ts';
 
 const codec = fillCodec('fill-level');
 const first = codec.initial;

@@ -1,39 +1,27 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { capacityAdapter } from '../../../../../../src/course/models/capacity-calculator/adapter.ts';
-import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
-import { gameAdapter } from '../../../../../../src/course/models/expand-pool/adapter.ts';
-import { LEVEL_IDS } from '../../../../../../src/course/models/expand-pool/levels.ts';
-import { puzzles } from '../../../../../../src/course/models/expand-pool/plan-request.ts';
-import {
-  diskCatalogue,
-  diskSizeRange,
-  topLevelsOf,
-  versions,
-} from '../../../../../../src/course/models/pool-setup/design.ts';
-import type { PoolAdapter, SharedPool } from '../../../../../../src/course/models/pool-setup/handover.ts';
-import { writeVdevs } from '../../../../../../src/course/models/pool-setup/notation.ts';
+import { capacityAdapter } from '#course/models/capacity-calculator/adapter.ts';
+import { presetDesigns } from '#course/models/capacity-calculator/presets.ts';
+import { gameAdapter } from '#course/models/expand-pool/adapter.ts';
+import { LEVEL_IDS } from '#course/models/expand-pool/levels.ts';
+import { puzzles } from '#course/models/expand-pool/plan-request.ts';
+import { diskCatalogue, diskSizeRange, topLevelsOf, versions } from '#course/models/pool-setup/design.ts';
+import type { PoolAdapter, SharedPool } from '#course/models/pool-setup/handover.ts';
+import { writeVdevs } from '#course/models/pool-setup/notation.ts';
 import {
   diskRow,
   fromRows,
   KINDS_WITHOUT_DRAID,
   MAX_USED,
   requiredDisks,
-} from '../../../../../../src/course/models/pool-setup/rows.ts';
-import { capacityCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
-import { feedbackOf } from '../../../../../../src/widgets/explorables/zfs/expand-pool/feedback.ts';
-import { planCodec } from '../../../../../../src/widgets/explorables/zfs/expand-pool/plan-link.ts';
-import {
-  REMOVALS,
-  removalCodec,
-} from '../../../../../../src/widgets/explorables/zfs/expand-pool/removal-link.ts';
-import { drawnDisks } from '../../../../../../src/widgets/explorables/zfs/pool-setup/drawn-disks.ts';
-import {
-  currentPool,
-  decodePool,
-  encodePool,
-} from '../../../../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
-import type { SettingsCodec } from '../../../../../../src/widgets/ui/frame/useLinkedSettings.ts';
+} from '#course/models/pool-setup/rows.ts';
+import { capacityCodec } from '#widgets/explorables/zfs/capacity-calculator/settings.ts';
+import { feedbackOf } from '#widgets/explorables/zfs/expand-pool/feedback.ts';
+import { planCodec } from '#widgets/explorables/zfs/expand-pool/plan-link.ts';
+import { REMOVALS, removalCodec } from '#widgets/explorables/zfs/expand-pool/removal-link.ts';
+import { drawnDisks } from '#widgets/explorables/zfs/pool-setup/drawn-disks.ts';
+import { currentPool, decodePool, encodePool } from '#widgets/explorables/zfs/pool-setup/pool-link.ts';
+import type { SettingsCodec } from '#widgets/ui/frame/useLinkedSettings.ts';
 import { gameCodec, toolOf } from '../expand-pool/opened-tool.ts';
 
 const size = fc.oneof(

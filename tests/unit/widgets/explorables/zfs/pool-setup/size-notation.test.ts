@@ -1,11 +1,7 @@
 import { expect, it } from 'vitest';
-import { diskCatalogue, diskSizeRange } from '../../../../../../src/course/models/pool-setup/design.ts';
-import { diskRow } from '../../../../../../src/course/models/pool-setup/rows.ts';
-import {
-  readSizes,
-  sizesNote,
-  sizesText,
-} from '../../../../../../src/widgets/explorables/zfs/pool-setup/size-notation.ts';
+import { diskCatalogue, diskSizeRange } from '#course/models/pool-setup/design.ts';
+import { diskRow } from '#course/models/pool-setup/rows.ts';
+import { readSizes, sizesNote, sizesText } from '#widgets/explorables/zfs/pool-setup/size-notation.ts';
 
 const { hdd4, hdd8, ssd960 } = diskCatalogue;
 
