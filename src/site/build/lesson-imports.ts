@@ -10,7 +10,10 @@ const FOLDERS = ['../components/', '../figures/', '../how-to/tags/'].map(
 );
 const FRONT_MATTER = /^---\r?\n[\s\S]*?\r?\n---\r?\n/;
 
-/** Component name → its file, for every component a lesson may use. */
+/**
+ * Component name → its file, for every component a lesson may use.
+ * @throws if two of them have the same name.
+ */
 export function lessonComponents(): ReadonlyMap<string, string> {
   const files = FOLDERS.flatMap((folder) =>
     readdirSync(folder)
@@ -18,7 +21,12 @@ export function lessonComponents(): ReadonlyMap<string, string> {
       .map((file) => [file.slice(0, -'.astro'.length), fileURLToPath(new URL(file, folder))] as const),
   );
   const generated = Array.from(wrappedWidgets(), ([path, { tag }]) => [tag, path] as const);
-  return new Map([...generated, ...files]);
+  const components = new Map<string, string>();
+  for (const [name, file] of [...generated, ...files]) {
+    const first = components.getOrInsert(name, file);
+    if (first !== file) throw new Error(`${first} and ${file} both define <${name}>. Rename one.`);
+  }
+  return components;
 }
 
 /** The lesson's text with an import for every component that it uses and does not import itself. */

@@ -21,13 +21,15 @@ const valuesIn = (list: string): (readonly [string, string])[] =>
     .map((item) => item.trim().split(/\s+/))
     .flatMap(([name = '', , alias = name]) => (['', 'type'].includes(name) ? [] : [[name, alias] as const]));
 
+/** The file that `importer` means by `path`, which is relative or names a layer. */
+const importedFile = (path: string, importer: string): string =>
+  path.startsWith('#') ? resolve('src', path.slice(1)) : resolve(dirname(importer), path);
+
 /** The export of another module behind each of an entry module's names. */
 function originsIn(entry: string) {
   return new Map(
     [...readFileSync(entry, 'utf8').matchAll(RE_EXPORT)].flatMap(([, list = '', path = '']) =>
-      valuesIn(list).map(
-        ([name, alias]) => [alias, { name, module: resolve(dirname(entry), path) }] as const,
-      ),
+      valuesIn(list).map(([name, alias]) => [alias, { name, module: importedFile(path, entry) }] as const),
     ),
   );
 }
@@ -39,7 +41,7 @@ export function withDirectImports(code: string, file: string, includesIcons = fa
   return code.replace(IMPORT, (statement: string, list: string, path: string) => {
     if (path === ICONS && !includesIcons) return statement;
     icons ??= originsIn(fileURLToPath(import.meta.resolve(ICONS)));
-    const entry = path.startsWith('#') ? resolve('src', path.slice(1)) : resolve(dirname(file), path);
+    const entry = importedFile(path, file);
     const origins = path === ICONS ? icons : originsIn(entry);
     const imports = valuesIn(list)
       .map(([name, alias]) => ({ name, module: entry, ...origins.get(name), alias }))
