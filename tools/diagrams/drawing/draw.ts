@@ -1,17 +1,16 @@
 /** Renders Mermaid sources in a headless Chromium without network access. */
 import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { createRequire, stripTypeScriptTypes } from 'node:module';
 import path from 'node:path';
 import { type Browser, chromium, type Page, type Route } from '@playwright/test';
 import type { Mermaid } from 'mermaid';
-import ts from 'typescript';
 import type { DiagramSource } from '#site/diagrams/source.ts';
 import { CHROMIUM_FLAGS, ensureChromium } from '../../browser/chromium.ts';
 import { FRAME_WORDS } from './frame-words.ts';
 import type { flattenDrawing } from './page/flatten.ts';
-import { MERMAID_CONFIG, PAINTS, STATES, withEdgeStates } from './theme.ts';
+import { MERMAID_CONFIG, PAINTS, STATES, STYLE_SHEET, withPhaseColours } from './theme.ts';
 
-const BUNDLE = path.join(path.dirname(createRequire(import.meta.url).resolve('mermaid')), 'mermaid.min.js');
+const BUNDLE = createRequire(import.meta.url).resolve('mermaid/dist/mermaid.min.js');
 /** A non-existent origin. Requests to it are intercepted and served by `serveRequest`. */
 const PAGE_ORIGIN = 'http://studio.invalid/';
 const EMPTY_PAGE =
@@ -25,14 +24,14 @@ declare global {
 }
 
 export interface DiagramRenderer {
-  /** Renders a source to SVG. Rejects with Mermaid's error message when the source is invalid. */
+  /** Renders a source to SVG. Rejects with Mermaid's error message when the source is invalid or causes a warning. */
   readonly draw: (source: DiagramSource) => Promise<string>;
   readonly close: () => Promise<void>;
 }
 
 function scriptOf(file: string): string {
   const source = readFileSync(new URL(`page/${path.basename(file)}`, import.meta.url), 'utf8');
-  return ts.transpile(source, { module: ts.ModuleKind.ESNext, target: ts.ScriptTarget.ESNext });
+  return stripTypeScriptTypes(source);
 }
 
 function serveRequest(route: Route): Promise<void> {
@@ -47,6 +46,7 @@ async function prepare(browser: Browser): Promise<Page> {
   const page = await browser.newPage({ timezoneId: 'UTC', locale: 'en-GB' });
   await page.route('**/*', serveRequest);
   await page.goto(PAGE_ORIGIN);
+  await page.addStyleTag({ content: STYLE_SHEET });
   await page.addScriptTag({ path: BUNDLE });
   await page.addScriptTag({
     type: 'module',
@@ -63,12 +63,15 @@ async function drawOn(page: Page, source: DiagramSource): Promise<string> {
   return page.evaluate(
     async ({ source, config, sheet }) => {
       window.mermaid.initialize(config);
-      document.body.innerHTML = (await window.mermaid.render('drawing', source)).svg;
+      const { svg: markup, warnings } = await window.mermaid.render('drawing', source);
+      // Mermaid only warns about an option or a colour that it ignores.
+      if (warnings.length > 0) throw new Error(warnings.map(({ message }) => message).join('\n'));
+      document.body.innerHTML = markup;
       const svg = document.body.querySelector('svg');
       if (!svg) throw new Error('Mermaid drew nothing');
       return window.flattenDrawing(svg, sheet);
     },
-    { source: withEdgeStates(drawable), config: MERMAID_CONFIG, sheet },
+    { source: withPhaseColours(drawable), config: MERMAID_CONFIG, sheet },
   );
 }
 

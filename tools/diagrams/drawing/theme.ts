@@ -42,9 +42,14 @@ function standIn(token: Token): string {
   return `#0a00${(TOKENS.indexOf(token) + 1).toString(16).padStart(2, '0')}`;
 }
 
-/** Maps a stand-in's computed colour (`rgb(10, 0, 1)`) to its CSS variable. */
+/** A stand-in as the browser computes it: `rgb(10, 0, 1)`. */
+function rgbOf(token: Token): string {
+  return `rgb(10, 0, ${TOKENS.indexOf(token) + 1})`;
+}
+
+/** Maps a stand-in's computed colour to its CSS variable. */
 export const PAINTS: Readonly<Record<string, string>> = Object.fromEntries(
-  TOKENS.map((token, at) => [`rgb(10, 0, ${at + 1})`, `var(--${token})`]),
+  TOKENS.map((token) => [rgbOf(token), `var(--${token})`]),
 );
 
 /** A border style for each state, so that colour is not the only cue. The icon at the node's corner is a third. */
@@ -59,67 +64,56 @@ const BORDERS: Readonly<Record<(typeof STATES)[number], string>> = {
 };
 
 function stateRules(state: (typeof STATES)[number]): string {
-  const line = `stroke:${standIn(state)} !important;${BORDERS[state].replaceAll(';', ' !important;')} !important`;
-  const box = `fill:${standIn(`${state}-ground`)} !important;${line}`;
-  const shapes = ['rect', 'polygon', 'circle', 'ellipse', 'path']
-    .map((shape) => `.node.${state} > ${shape}, .node.${state} > g:not(.label) > ${shape}`)
-    .join(', ');
-  return [`${shapes} { ${box} }`, `rect.task[id*="-${state}"], rect.rect[fill="${state}"] { ${box} }`].join(
-    '\n',
+  const line = `stroke:${standIn(state)};${BORDERS[state]}`;
+  const ground = standIn(`${state}-ground`);
+  return `
+    .node.${state} > :is(rect, polygon, circle, ellipse, path), .task[data-id^="${state}"], .rect[fill="${rgbOf(`${state}-ground`)}"] { ${line} }
+    .node.${state} > :is(rect, polygon, circle, ellipse, path):not([fill="none"]), .task[data-id^="${state}"] { fill:${ground} }
+    .edge.${state} > path:not(.marker) { ${line} }`;
+}
+
+/** Replaces the state in a sequence diagram's `rect healthy` with its colour, because Mermaid accepts only colours there. */
+export function withPhaseColours(source: string): string {
+  return STATES.reduce(
+    (text, state) =>
+      text.replace(new RegExp(`^(\\s*rect) ${state}\\s*$`, 'gm'), `$1 ${rgbOf(`${state}-ground`)}`),
+    source,
   );
 }
 
 /**
- * Appends a `classDef` for each state to a flowchart, because Mermaid copies a class's styles to an edge, but not its
- * name.
+ * What Mermaid has no theme variable for. The page on which the diagrams are drawn loads this sheet. Mermaid styles
+ * its SVG with attributes, which any CSS rule overrides.
  */
-export function withEdgeStates(source: string): string {
-  if (!/^\s*(flowchart|graph)\b/m.test(source)) return source;
-  const classes = STATES.map(
-    (state) => `classDef ${state} stroke:${standIn(state)},${BORDERS[state].replaceAll(';', ',')}`,
-  );
-  return [source.trimEnd(), ...classes].join('\n');
-}
-
-const INK = `fill:${standIn('ink')} !important`;
-const RULES = `
+export const STYLE_SHEET = `
   .today { display: none }
-  text, tspan { font-size: 14px !important; ${INK}; stroke: none !important }
-  .sectionTitle, .titleText, .cluster-label text, .cluster-label tspan { font-weight: 700 !important }
-  .tick text, .edgeLabel text, .edgeLabel tspan { font-size: 13px !important }
-  .edgeLabel rect { fill: ${standIn('paper')} !important; stroke: none !important; opacity: 1 !important }
-  .tick line, .grid path { stroke: ${standIn('line')} !important; stroke-width: 1px !important }
-  .section { opacity: 1 !important; fill: none !important; stroke: none !important }
-  .task { fill: ${standIn('panel')} !important; stroke: ${standIn('ink')} !important; stroke-width: 2px !important }
-  .actor-line, .messageLine0, .messageLine1, .loopLine { stroke: ${standIn('line-strong')} !important }
-  .messageLine0, .messageLine1 { stroke: ${standIn('ink')} !important; stroke-width: 1.5px !important }
-  .actor-line { stroke-width: 1px !important }
-  rect.actor, .note, [class*="activation"] { stroke-width: 2px !important }
-  .edge-thickness-normal { stroke-width: 1.75px }
-  .node rect, .node polygon, .node circle, .node path { stroke-width: 2px }
-  .timeline-node path { stroke: ${standIn('ink')} !important; stroke-width: 1.5px !important }
-  .legend rect { stroke: ${standIn('ink')} !important }
-  marker path, marker circle, marker polygon { stroke: ${standIn('ink')} !important; ${INK} }
-  marker[id*="cross"] path { fill: none !important; stroke-width: 2px !important }
+  text:not(.sequenceNumber) { font-size: 14px; fill: ${standIn('ink')} }
+  .sectionTitle, .titleText, .cluster-label { font-weight: 700 }
+  :is(.tick, .edgeLabel) text { font-size: 13px }
+  .edgeLabel rect { stroke: none }
+  line, .section { fill: none }
+  .actor-line { stroke-width: 1px }
+  .note, [class^="activation"] { stroke-width: 2px }
+  :where(.edge-thickness-normal) { stroke-width: 1.75px }
+  .marker[stroke="none"] { stroke: ${standIn('ink')}; stroke-width: 0.8px }
+  .timeline-node :is(path, line), .legend rect { stroke: ${standIn('ink')} }
+  .timeline-node path { fill: ${standIn('panel')}; stroke-width: 1.5px }
   ${STATES.map(stateRules).join('\n')}
 `;
 
 /** Colours of pie slices. They carry no status meaning; labels and borders distinguish the slices. */
 const SLICES = ['accent-ground', 'sunken', 'panel', 'line'] as const;
 
-/** Settings for all diagram types: SVG text instead of HTML labels, one layout engine, and the stand-in colours. */
+/** Settings for all diagram types: the stand-in colours, and sizes that fit a phone. */
 export const MERMAID_CONFIG: MermaidConfig = {
   startOnLoad: false,
   securityLevel: 'strict',
-  deterministicIds: true,
-  htmlLabels: false,
-  look: 'classic',
-  layout: 'dagre',
   theme: 'base',
   fontFamily: 'DejaVu Sans, Verdana, sans-serif',
-  themeCSS: RULES,
   themeVariables: {
     fontSize: '14px',
+    strokeWidth: 2,
+    gridColor: standIn('line'),
     background: standIn('paper'),
     primaryColor: standIn('panel'),
     primaryTextColor: standIn('ink'),
@@ -185,7 +179,6 @@ export const MERMAID_CONFIG: MermaidConfig = {
     },
   },
   flowchart: {
-    htmlLabels: false,
     minNodeWidth: 28,
     nodeSpacing: 24,
     rankSpacing: 36,

@@ -1,6 +1,5 @@
 /**
- * Shared state and helpers for flattening Mermaid's SVG: creating elements, copying geometry, and mapping colours and
- * ids.
+ * Options and helpers for flattening Mermaid's SVG: creating elements, copying geometry, and mapping colours.
  */
 
 /** Options for `flattenDrawing`. They are plain data, because they are passed into the browser. */
@@ -16,13 +15,7 @@ export interface FlattenOptions {
   readonly frameWords: Readonly<Record<string, string>>;
 }
 
-export interface FlattenContext extends FlattenOptions {
-  /** Maps each referenced id in Mermaid's SVG to its new id. */
-  readonly pointers: Map<string, string>;
-}
-
-const GEOMETRY_ATTRIBUTE =
-  /^(x|y|dx|dy|x1|x2|y1|y2|cx|cy|r|rx|ry|width|height|d|points|transform|viewBox|refX|refY|markerUnits|markerWidth|markerHeight|orient)$/;
+const GEOMETRY_ATTRIBUTE = /^(x|y|dx|dy|x1|x2|y1|y2|cx|cy|r|rx|ry|width|height|d|points|transform)$/;
 
 /** Creates an SVG element. */
 export function element(tag: string, attributes: Readonly<Record<string, string | number>> = {}): Element {
@@ -49,20 +42,11 @@ export function copyGeometry(from: Element, tag = from.tagName): Element {
  * Returns the CSS variable for an element's fill or stroke, or `none`.
  * @throws for a colour outside the theme, because it would not follow the site's theme
  */
-export function themeColorOf(context: FlattenContext, from: Element, property: 'fill' | 'stroke'): string {
+export function themeColorOf(options: FlattenOptions, from: Element, property: 'fill' | 'stroke'): string {
   const value = getComputedStyle(from).getPropertyValue(property);
   if (value === 'none' || value === 'rgba(0, 0, 0, 0)') return 'none';
-  const token = context.paints[value];
+  const token = options.paints[value];
   if (token) return token;
   const where = `<${from.tagName} class="${from.getAttribute('class') ?? ''}">`;
   throw new Error(`${property} of ${where} is ${value}, which is no colour of the theme`);
-}
-
-/** Rewrites a computed `url(#…)` to the new id and registers the reference. Undefined for other values. */
-export function remapReference({ pointers, prefix }: FlattenContext, value: string): string | undefined {
-  const id = /url\("?#([^")]+)"?\)/.exec(value)?.[1];
-  if (!id) return undefined;
-  const known = pointers.get(id) ?? `${prefix}-${pointers.size + 1}`;
-  pointers.set(id, known);
-  return `url(#${known})`;
 }

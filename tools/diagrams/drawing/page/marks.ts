@@ -12,14 +12,14 @@ const ICON_PATHS: Readonly<Record<string, string>> = {
 
 /** The upper right point of the node's border, in the node's own coordinates. */
 function corner(node: Element): readonly [number, number] {
-  const body = node.querySelector(':scope > :is(rect, polygon, circle, ellipse, path, g:not(.label))');
+  const body = node.querySelector(':scope > :is(rect, polygon, circle, ellipse, path)');
   if (!(body instanceof SVGGraphicsElement)) return [0, 0];
   const box = body.getBBox();
   const moved = body.transform.baseVal.consolidate()?.matrix;
   const [left, top] = [box.x + (moved?.e ?? 0), box.y + (moved?.f ?? 0)];
   if (body.tagName === 'polygon') return [left + box.width * 0.75, top + box.height * 0.25];
   if (body.tagName === 'circle') return [left + box.width * 0.854, top + box.height * 0.146];
-  return [left + box.width - (body.matches('.outer-path') ? box.height / 2 : 12), top];
+  return [left + box.width - Math.max(Number(body.getAttribute('rx')), 12), top];
 }
 
 /** Creates a node's state icon. `accent` has none, because it is only a highlight. */
