@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
 import {
   FONTS_ENV,
@@ -7,6 +8,7 @@ import {
   SHARED_PROCESS_FLAGS,
   TEST_FLAGS,
 } from './tools/browser/chromium.ts';
+import { TEST_LIMIT_MS, WAIT_LIMIT_MS } from './tools/browser/time-limits.ts';
 
 Object.assign(process.env, FONTS_ENV);
 
@@ -19,11 +21,10 @@ export default defineConfig({
   // Node loads the product's TypeScript itself, which is faster than transforming it.
   build: { external: ['**/src/**/*.ts'] },
   fullyParallel: true,
-  // With three, a tenth of two cores is idle while tests wait for the page.
-  workers: 4,
-  // On a busy machine pages are late, not wrong.
-  timeout: 135_000,
-  expect: { timeout: 15_000 },
+  // With fewer, the cores are partly idle while tests wait for the page.
+  workers: 2 * availableParallelism(),
+  timeout: TEST_LIMIT_MS,
+  expect: { timeout: WAIT_LIMIT_MS, toPass: { timeout: WAIT_LIMIT_MS } },
   reporter: process.env.CI ? [['list']] : [['line']],
   use: {
     baseURL: served ?? `http://localhost:${port}`,
@@ -38,6 +39,8 @@ export default defineConfig({
       ],
     },
     locale: 'de-DE',
+    actionTimeout: WAIT_LIMIT_MS,
+    navigationTimeout: WAIT_LIMIT_MS,
   },
   webServer: served
     ? undefined
@@ -49,5 +52,6 @@ export default defineConfig({
         // A server that a killed run has left behind would serve its copy of an older site.
         reuseExistingServer: false,
         stdout: 'ignore',
+        timeout: WAIT_LIMIT_MS,
       },
 });

@@ -1,7 +1,7 @@
 /** The first chapters, clicked. `lab-layout.spec.ts` goes through all steps with help, and the sweeps click each one. */
 import { expect } from '@playwright/test';
 import { expectNoViolations } from './support/accessibility.ts';
-import { Admin, LONG_TIMEOUT } from './support/admin.ts';
+import { Admin } from './support/admin.ts';
 import { recordAnnouncements } from './support/announcements.ts';
 import { keyboard, mouse } from './support/input-device.ts';
 import { collectPageErrors } from './support/page-errors.ts';
@@ -12,19 +12,19 @@ import { speedUp } from './support/workbench.ts';
 const DATACENTER = /^Datacenter/;
 const VM = /^100 \(web\)/;
 
-test.use({ actionTimeout: 30_000, viewport: { width: 1366, height: 768 } });
+test.use({ viewport: { width: 1366, height: 768 } });
 
 const button = ({ page }: Admin, name: string) =>
   page.locator('.lab').getByRole('button', { name, exact: true });
 
 async function goOnTo({ page }: Admin, title: string) {
   await goToNextStep(page);
-  await expect(page.locator('.guide h2')).toHaveText(title, LONG_TIMEOUT);
+  await expect(page.locator('.guide h2')).toHaveText(title);
 }
 
 async function answer({ page, input }: Admin, option: RegExp) {
   const radio = page.locator('.lab').getByRole('radio', { name: option });
-  await expect(radio).toBeVisible(LONG_TIMEOUT);
+  await expect(radio).toBeVisible();
   await input.press(radio);
   await input.press(page.locator('.guide [type=submit]'));
 }
@@ -68,7 +68,7 @@ async function loseQuorum(admin: Admin) {
   await expect(admin.page.locator('.lab input:invalid').first()).toBeFocused();
   await answer(admin, /loses quorum/);
   await admin.input.press(button(admin, 'Cut power to PMX2'));
-  await expect(admin.page.getByText('Predicted correctly')).toBeInViewport(LONG_TIMEOUT);
+  await expect(admin.page.getByText('Predicted correctly')).toBeInViewport();
   await goOnTo(admin, 'Try to start the VM');
   await startVm(admin);
   await expect(admin.page.getByRole('alertdialog').or(admin.dialog)).toContainText('no quorum');
@@ -77,7 +77,6 @@ async function loseQuorum(admin: Admin) {
 }
 
 test('a newcomer builds the cluster by clicking, and sees it lose quorum', async ({ page, context }) => {
-  test.setTimeout(300_000);
   const complaints = collectPageErrors(page);
   const admin = new Admin(page, mouse());
   const spoken = await recordAnnouncements(page);
@@ -86,9 +85,9 @@ test('a newcomer builds the cluster by clicking, and sees it lose quorum', async
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/en/');
   await page.getByRole('link', { name: 'Build a cluster' }).click();
-  await expect(page.locator('.guide h2')).toHaveText('Create a cluster', LONG_TIMEOUT);
+  await expect(page.locator('.guide h2')).toHaveText('Create a cluster');
   await expect(page.locator('.lab-where')).toContainText('demo');
-  await expect(admin.tree).toBeVisible(LONG_TIMEOUT);
+  await expect(admin.tree).toBeVisible();
   await expectNoViolations(page, { bothThemes: false });
   await speedUp(page);
 

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { Admin, LONG_TIMEOUT } from './support/admin.ts';
+import { Admin } from './support/admin.ts';
 import { keyboard } from './support/input-device.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
@@ -8,7 +8,7 @@ import { waitForWidget } from './support/widgets.ts';
 const DATACENTER = /^Datacenter/;
 const VM = /^102 \(web1\)/;
 
-test.use({ actionTimeout: 15_000, viewport: { width: 1366, height: 768 } });
+test.use({ viewport: { width: 1366, height: 768 } });
 
 async function openWebInterface(admin: Admin) {
   await admin.page.goto('/en/sandbox/');
@@ -30,7 +30,7 @@ async function createVm(admin: Admin) {
   for (const _ of ['Disks', 'CPU', 'Memory', 'Network']) await admin.submit('Next');
   await admin.tick('Start after created');
   await admin.submit('Finish');
-  await expect(admin.tree.getByRole('treeitem', { name: '102 (web1) Running' })).toBeVisible(LONG_TIMEOUT);
+  await expect(admin.tree.getByRole('treeitem', { name: '102 (web1) Running' })).toBeVisible();
 }
 
 async function replicate(admin: Admin) {
@@ -40,7 +40,7 @@ async function replicate(admin: Admin) {
   await admin.submit('Create');
   await admin.input.choose(admin.page.getByRole('combobox', { name: 'Speed' }), '60×');
   const job = admin.row('Replication', /PMX2/);
-  await expect(job).toHaveAccessibleName(/ OK \d{4}-\d\d-\d\d /, LONG_TIMEOUT);
+  await expect(job).toHaveAccessibleName(/ OK \d{4}-\d\d-\d\d /);
 }
 
 async function addToHa(admin: Admin) {
@@ -49,7 +49,7 @@ async function addToHa(admin: Admin) {
   await admin.choose('VM', '102 (web1)');
   await admin.submit('Add');
   await admin.expectCommand('PMX1# ha-manager add vm:102 --state started');
-  await expect(admin.row('Resources', /^vm:102 started PMX1/)).toBeVisible(LONG_TIMEOUT);
+  await expect(admin.row('Resources', /^vm:102 started PMX1/)).toBeVisible();
   await admin.input.press(admin.row('Resources', /^vm:102 /));
   await admin.scan('grids with a selected row');
   await admin.open(DATACENTER, 'Affinity Rules');
@@ -71,9 +71,9 @@ async function watchFailover(admin: Admin) {
   await expect(silence).toBeVisible();
   await admin.scan('a node that does not answer');
   await admin.openTab(/pmx2:8006/);
-  await expect(tree.getByRole('treeitem', { name: 'PMX1 Offline' })).toBeVisible(LONG_TIMEOUT);
+  await expect(tree.getByRole('treeitem', { name: 'PMX1 Offline' })).toBeVisible();
   const start = admin.row('Tasks', /PMX2 root@pam VM 102 - Start OK/);
-  await expect(start).toBeVisible(LONG_TIMEOUT);
+  await expect(start).toBeVisible();
   await input.press(page.getByRole('button', { name: 'Pause', exact: true }));
   await expect(start).toBeInViewport();
   await expect(tree).toHaveText(/PMX1 Offline.*PMX2 Online.*102 \(web1\) Running/);
@@ -83,7 +83,6 @@ async function watchFailover(admin: Admin) {
 }
 
 test('a VM is created, replicated and protected by keyboard alone, and fails over', async ({ page }) => {
-  test.setTimeout(300_000);
   const admin = new Admin(page, keyboard(page));
   const complaints = collectPageErrors(page);
   for (const part of [openWebInterface, createVm, replicate, addToHa, watchFailover])

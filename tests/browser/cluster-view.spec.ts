@@ -4,7 +4,6 @@ import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibil
 import { test } from './support/test.ts';
 import { tabTo } from './support/widgets.ts';
 
-const PATIENT = { timeout: 60_000 };
 const WORDS = {
   running: 'Laufend',
   missing: 'Nicht simuliert',
@@ -19,7 +18,7 @@ async function openSandbox(page: Page, root = '/en/'): Promise<void> {
     localStorage.setItem('quorate-input-mode', 'click');
   });
   await page.goto(`${root}sandbox/`);
-  await expect(page.getByRole('tree')).toBeAttached(PATIENT);
+  await expect(page.getByRole('tree')).toBeAttached();
 }
 
 /** Types into the Shell page of PMX1, and leaves it open. */
@@ -70,7 +69,7 @@ test('a lesson shows the interface on its own', async ({ page }) => {
   const view = page.locator('.cluster-view');
   await page.locator('.in-depth > summary').click();
   await view.evaluate((element) => element.scrollIntoView());
-  await expect(view.getByRole('tree', { name: WORDS.folder })).toBeVisible(PATIENT);
+  await expect(view.getByRole('tree', { name: WORDS.folder })).toBeVisible();
   await control(page, 'tab:PMX2').click();
   await control(page, 'tree:qemu/100').click();
   await expect(view.locator('.pve-title')).toContainText('100 (W2016-BCST)');

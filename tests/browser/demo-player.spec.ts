@@ -1,5 +1,6 @@
 /** The demo as a film: its opening, seek bar, full screen, and what a reload keeps. */
 import { expect, type Page } from '@playwright/test';
+import { RETRY_AFTER_MS } from '#tools/browser/time-limits.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import {
   enterInDemo,
@@ -19,7 +20,6 @@ test.beforeEach(({ context }) =>
   context.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain')),
 );
 
-const PATIENT = { timeout: 60_000 };
 const opening = (page: Page) => page.locator('.demo-opening button');
 const button = (page: Page, name: string) =>
   page.locator('#live-demo').getByRole('button', { name, exact: true });
@@ -50,7 +50,7 @@ test('the running shop is there before any script has loaded, and Play pulls its
   await expect(opening(page)).toBeInViewport({ ratio: 1 });
   await opening(page).press('Enter');
   await expect(button(page, 'Pause')).toBeFocused();
-  await expect(shopPicture(page)).toHaveAccessibleName(/^PMX1, No power, Shop is closed/, PATIENT);
+  await expect(shopPicture(page)).toHaveAccessibleName(/^PMX1, No power, Shop is closed/);
   await expect(button(page, 'Full screen')).toBeInViewport({ ratio: 1 });
 });
 
@@ -81,7 +81,7 @@ test('a lesson’s demo plays from its first step, even if Play is pressed befor
   await opening(page).press('Enter');
   await stopDemoClock(page);
   release();
-  await expect(page.locator('.demo-player')).toHaveAttribute('data-state', 'playing', PATIENT);
+  await expect(page.locator('.demo-player')).toHaveAttribute('data-state', 'playing');
   await expect(page.locator('.demo')).toHaveAttribute('data-step', 'arm');
 });
 
@@ -97,7 +97,7 @@ test('a link to a lesson’s step shows its cluster from the HTML, and keeps it 
   await expect(node).toHaveAccessibleName(/^PMX1, No power/);
   const [element, text] = [await node.elementHandle(), await node.textContent()];
   releaseScripts();
-  await expect(page.locator('astro-island:has(#live-demo)')).not.toHaveAttribute('ssr', PATIENT);
+  await expect(page.locator('astro-island:has(#live-demo)')).not.toHaveAttribute('ssr');
   releaseStep();
   await expectStep(page, 'recovery', 'ready');
   expect(await element?.evaluate((one) => one.isConnected && one.textContent)).toBe(text);
@@ -117,7 +117,7 @@ test('a link to any other position shows a placeholder until its cluster is ther
   await expect(page.getByText('Loading the cluster')).toBeVisible();
   await expect(shopPicture(page)).toHaveCount(0);
   releaseStep();
-  await expect(shopPicture(page)).toHaveAccessibleName(/^PMX1, .+, Shop;/, PATIENT);
+  await expect(shopPicture(page)).toHaveAccessibleName(/^PMX1, .+, Shop;/);
 });
 
 test('a reload keeps changes that the script has continued with, until a jump discards them', async ({
@@ -215,7 +215,7 @@ test('Escape also ends a full screen that the browser grants only afterwards', a
   await expect(workbench).toHaveAttribute('data-full-size');
   await expect(async () => {
     await page.keyboard.press('Escape');
-    await expect(workbench).not.toHaveAttribute('data-full-size', { timeout: 1000 });
+    await expect(workbench).not.toHaveAttribute('data-full-size', { timeout: RETRY_AFTER_MS });
   }).toPass();
   await request.evaluate(({ grant, granted }) => {
     grant();

@@ -22,7 +22,6 @@ const button = (page: Page, name: string) => demo(page).getByRole('button', { na
 test('the whole demo plays by keyboard on one screen, and ends with its result beside the bet', async ({
   page,
 }) => {
-  test.slow();
   const complaints = collectPageErrors(page);
   await page.addInitScript(() =>
     localStorage.setItem('quorate.wager', 'v1|single-node:8h,0s|dual-node:7min,13s|ceph:1min,0s'),
@@ -64,7 +63,7 @@ test('a run that the viewer has taken over survives a reload, and the transcript
   await enterInDemo(page, 'echo my-own-line');
 
   await page.reload();
-  await expect(log).toContainText('my-own-line', { timeout: 60_000 });
+  await expect(log).toContainText('my-own-line');
   await expect(page.locator('.demo-notice')).toContainText('manual control');
   await expectNoViolations(page, { within: '.demo-player' });
   await page.setViewportSize({ width: 320, height: 640 });
@@ -106,7 +105,6 @@ test('a failed download is retried, and a short pane shows the key line', async 
 test('the demo plays by clicking, can be taken over in a dialog, and follows the preference', async ({
   page,
 }) => {
-  test.slow();
   const complaints = collectPageErrors(page);
   await page.addInitScript(() => localStorage.setItem('quorate-input-mode', 'click'));
   await page.goto('/en/live-demo/setting-up/#live-demo');

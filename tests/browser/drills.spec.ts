@@ -8,9 +8,7 @@ import { test } from './support/test.ts';
 import { probe } from './support/widgets.ts';
 
 const TICKETS = await ticketSummaries('en');
-const PATIENT = { timeout: 60_000 };
 
-test.describe.configure({ timeout: 180_000 });
 test.use({ viewport: { width: 320, height: 700 } });
 
 /** Reaches the element with Tab alone, then presses Enter. */
@@ -53,7 +51,7 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   await page.keyboard.press('Control+a');
   await press(page, page.getByLabel('Fallnummer'), String(number));
 
-  await expect(page.locator('.drill-ticket:has(.guide-help)')).toContainText(`VM ${vm}`, PATIENT);
+  await expect(page.locator('.drill-ticket:has(.guide-help)')).toContainText(`VM ${vm}`);
   expect(page.url()).toMatch(new RegExp(`/drills/ticket/#drill\\?drill=case:${number}$`));
   await press(page, page.getByRole('button', { name: 'Hilfe: Hinweis 1 von 3' }));
   await press(page, page.locator('.wb-pane-tabs button').first());
@@ -64,7 +62,7 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   await expect(page.locator('.room-jobs')).toContainText('saß nicht richtig');
   await press(page, page.getByRole('button', { name: `${b}, Kabel eno3` }));
   await press(page, page.getByRole('button', { name: 'Kabel neu stecken' }));
-  await expect(page.locator('.guide-goals [data-met=true]')).toHaveCount(2, PATIENT);
+  await expect(page.locator('.guide-goals [data-met=true]')).toHaveCount(2);
   await page.close({ runBeforeUnload: true });
 
   const next = await context.newPage();
@@ -72,7 +70,7 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   await next.goto('/en/drills/');
   await expect(next.locator('#vm-start')).toContainText('In progress');
   await press(next, next.getByRole('link', { name: 'A VM will not start' }));
-  await expect(next.locator('.drill-hint h3')).toHaveText('Hint 1 of 3', PATIENT);
+  await expect(next.locator('.drill-hint h3')).toHaveText('Hint 1 of 3');
   await press(next, next.getByRole('tab', { selected: true }));
   while ((await next.getByRole('tab', { selected: true }).textContent()) !== a)
     await next.keyboard.press('ArrowRight');
@@ -80,7 +78,7 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   await next.keyboard.press('Escape');
   await press(next, next.locator('.ticket-fold[aria-expanded=false]'));
   await press(next, next.getByRole('button', { name: 'Wait 60 s' }));
-  await expect(next.locator('.guide-goals [data-met=true]')).toHaveCount(3, PATIENT);
+  await expect(next.locator('.guide-goals [data-met=true]')).toHaveCount(3);
   await press(next, next.getByRole('button', { name: 'Close ticket' }));
   await expect(next.getByRole('heading', { name: 'What was the cause?' })).toBeFocused();
   await expectAccessible(next, '[data-pane=guide]');
@@ -119,7 +117,7 @@ test('on a phone the ticket folds above the prompt, and a wide table wraps in co
   const [field, log] = [page.locator('.term-entry input'), page.locator('.term-log')];
   await page.setViewportSize({ width: 390, height: 500 });
   await page.goto(`/en/drills/ticket/#drill?drill=case:${number}`);
-  await expect(page.locator('.guide-help')).toBeVisible(PATIENT);
+  await expect(page.locator('.guide-help')).toBeVisible();
   await page.getByRole('tab', { name: a }).click();
   const before = await field.boundingBox();
   await field.pressSequentially('pvesr status');
@@ -143,7 +141,7 @@ test('a ticket downloads the texts of no other', async ({ page }) => {
     if (response.url().endsWith('.js')) scripts.push(response.text().catch(() => ''));
   });
   await page.goto(`/en/drills/ticket/#drill?drill=case:${caseNumberOf(TICKETS, 'space-2', 3)}`);
-  await expect(page.locator('.drill-ticket:has(.guide-help)')).toBeVisible(PATIENT);
+  await expect(page.locator('.drill-ticket:has(.guide-help)')).toBeVisible();
   const loaded = (await Promise.all(scripts)).join('');
   const teasers = [...TICKETS, ...(await ticketSummaries('de'))].map(({ teaser }) => teaser);
   expect(teasers.filter((teaser) => loaded.includes(teaser))).toEqual([
@@ -158,22 +156,19 @@ test("Click mode chosen in the demo also applies to a drill's help, which fits t
   const use = async (name: string) => {
     expect(await guide.getByRole('button').count()).toBeLessThanOrEqual(5);
     expect(await page.locator('.button-primary:visible').count()).toBeLessThanOrEqual(1);
-    await guide.getByRole('button', { name }).click(PATIENT);
+    await guide.getByRole('button', { name }).click();
   };
   const expectInView = async (selector: string, words: RegExp) => {
-    await expect(guide.locator(selector)).toContainText(words, PATIENT);
+    await expect(guide.locator(selector)).toContainText(words);
     await expect(guide.locator(selector)).toBeInViewport({ ratio: 0.99 });
   };
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.goto('/en/live-demo/setting-up/');
   await page.locator('.demo').scrollIntoViewIfNeeded();
-  await page
-    .locator('.wb:has(.demo[data-phase=ready])')
-    .getByRole('button', { name: 'Click' })
-    .click(PATIENT);
+  await page.locator('.wb:has(.demo[data-phase=ready])').getByRole('button', { name: 'Click' }).click();
   await page.goto(`/en/drills/ticket/#drill?drill=case:${caseNumberOf(TICKETS, 'replication-2', 3)}`);
-  await expect(page.locator('[data-control^="tab:"][aria-pressed=true]')).toBeVisible(PATIENT);
-  await expect(page.locator('.guide-help')).toBeVisible(PATIENT);
+  await expect(page.locator('[data-control^="tab:"][aria-pressed=true]')).toBeVisible();
+  await expect(page.locator('.guide-help')).toBeVisible();
   await expect(page.locator('[data-pane="web"]')).toBeVisible();
   await expect(page.locator('[data-picture], .browser-tabs .sign')).toHaveCount(0);
   await use('Help: hint 1 of 3');
@@ -203,7 +198,7 @@ test('a guide is looked up beside the ticket, at no cost and without keeping its
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   const answered = pane.locator('.guide-check[data-state="done"]');
   const openGuide = async () => {
-    await button('Look it up').press('Enter', PATIENT);
+    await button('Look it up').press('Enter');
     await expect(field).toBeFocused();
     await page.keyboard.insertText('VM is locked (snapshot-delete)');
     await pane
@@ -215,7 +210,7 @@ test('a guide is looked up beside the ticket, at no cost and without keeping its
   };
   await page.addInitScript(() => localStorage.setItem('quorate-input-mode', 'click'));
   await page.goto('/en/drills/ticket/#drill?drill=case:324599');
-  await expect(page.locator('.drill-ticket')).toContainText('needs a command', PATIENT);
+  await expect(page.locator('.drill-ticket')).toContainText('needs a command');
   await openGuide();
   await pane.locator('.guide-answers > button').first().click();
   await expect(answered).toHaveCount(1);

@@ -5,14 +5,11 @@ import { examBeforeLastIncident } from './support/exam.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
 
-const PATIENT = { timeout: 60_000 };
-test.describe.configure({ timeout: 240_000 });
-
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
-const press = (page: Page, name: string) => button(page, name).press('Enter', PATIENT);
+const press = (page: Page, name: string) => button(page, name).press('Enter');
 
 async function enter(page: Page, line: string): Promise<void> {
-  await page.locator('.term-entry input').fill(line, PATIENT);
+  await page.locator('.term-entry input').fill(line);
   await page.keyboard.press('Enter');
 }
 
@@ -50,7 +47,7 @@ test('an incident cannot be undone, and a retry after failing gets a different o
 }) => {
   await open(page, examBeforeLastIncident().file);
   await press(page, 'Start incident 2');
-  await expect(page.locator('.drill-ticket h2')).toBeFocused(PATIENT);
+  await expect(page.locator('.drill-ticket h2')).toBeFocused();
   const title = await page.locator('.drill-ticket h2').innerText();
   await page.locator('.wb-menu > button').press('Enter');
   await expect(
@@ -60,27 +57,27 @@ test('an incident cannot be undone, and a retry after failing gets a different o
   await page.keyboard.press('Escape');
   await expectAccessible(page, '.wb-toolbar, [data-pane=guide]');
   await enter(page, 'echo first-$((6*7))');
-  await expect(page.locator('.term-panel')).toContainText('first-42', PATIENT);
+  await expect(page.locator('.term-panel')).toContainText('first-42');
 
   const other = await context.newPage();
   await other.goto('/en/exam/final/');
-  await expect(other.locator('.term-panel')).toContainText('first-42', PATIENT);
+  await expect(other.locator('.term-panel')).toContainText('first-42');
   await enter(other, 'echo second-$((6*7))');
   await expect(other.locator('.term-panel')).toContainText('second-42');
   await expect(page.locator('.term-entry')).toHaveCount(0);
   await press(page, 'Continue here');
-  await expect(page.locator('.term-panel')).toContainText('second-42', PATIENT);
+  await expect(page.locator('.term-panel')).toContainText('second-42');
   await expect(button(other, 'Continue here')).toBeVisible();
   await other.close();
 
   await submit(page, 'I do not know.');
   await page.reload();
-  await expect(page.getByText('Not passed. You can try again')).toBeVisible(PATIENT);
+  await expect(page.getByText('Not passed. You can try again')).toBeVisible();
   await press(page, 'Continue to the overview');
   await expect(page.locator('.exam-incidents')).toContainText('1 of 2 passed');
   await expectAccessible(page, 'main');
   await press(page, 'Repeat with a new incident');
-  await expect(page.locator('.drill-ticket h2')).toBeFocused(PATIENT);
+  await expect(page.locator('.drill-ticket h2')).toBeFocused();
   await expect(page.locator('.drill-ticket h2')).not.toHaveText(title);
 });
 
@@ -92,11 +89,11 @@ test.describe('with print', () => {
     const { file, fix, cause } = examBeforeLastIncident();
     await open(page, file);
     await press(page, 'Start incident 2');
-    await expect(page.locator('.drill-ticket h2')).toBeFocused(PATIENT);
-    await page.getByRole('tab', { name: fix.host }).press('Enter', PATIENT);
+    await expect(page.locator('.drill-ticket h2')).toBeFocused();
+    await page.getByRole('tab', { name: fix.host }).press('Enter');
     await enter(page, fix.text);
     await press(page, 'Wait 60 s');
-    await expect(page.locator('.guide-goals [data-met=false]')).toHaveCount(0, PATIENT);
+    await expect(page.locator('.guide-goals [data-met=false]')).toHaveCount(0);
     await submit(page, cause);
     await expect(page.getByText('You have passed this incident')).toBeVisible();
     await expectNoViolations(page, { within: '[data-pane=guide]' });

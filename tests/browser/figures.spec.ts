@@ -5,7 +5,6 @@ import { test } from './support/test.ts';
 import { tabTo } from './support/widgets.ts';
 
 const QUORUM = '/en/clustering/quorum/';
-const PLAYING = { timeout: 15_000 };
 
 async function reach(figure: Locator): Promise<Locator> {
   await figure.locator('.live-stages').evaluate((stages) => stages.scrollIntoView({ block: 'center' }));
@@ -40,7 +39,7 @@ test('a figure plays while it is in view, and the reader hears each press, step 
   await tabTo(page, figure.getByRole('button', { name: 'Cut the cable' }));
   await page.keyboard.press('Enter');
   await expect
-    .poll(() => said.join(), PLAYING)
+    .poll(() => said.join())
     .toMatch(/Done: Cut the cable.*PMX2 hears nothing.*Next: Start the shop on PMX2/);
   await expect(figure.getByRole('button', { name: 'Start the shop on PMX2' })).toBeFocused();
   await figure.getByRole('button', { name: 'Again' }).press('Enter');

@@ -5,8 +5,6 @@ import { collectPageErrors } from './support/page-errors.ts';
 import { goToNextStep } from './support/task-pane.ts';
 import { test } from './support/test.ts';
 
-const LONG_TIMEOUT = { timeout: 60_000 };
-
 test.use({ sharesContext: false, viewport: { width: 1366, height: 768 } });
 
 const control = (page: Page, name: string) => page.locator(`[data-control="${name}"]`);
@@ -19,7 +17,7 @@ async function openHeld(page: Page, network: Network, path: string): Promise<() 
   await expect(page.locator('.wb')).toBeVisible();
   return async () => {
     release();
-    await expect(page.locator('astro-island:not([ssr]) .guide h2')).toBeVisible(LONG_TIMEOUT);
+    await expect(page.locator('astro-island:not([ssr]) .guide h2')).toBeVisible();
   };
 }
 
@@ -84,7 +82,7 @@ test('early lines run once and in order, and are saved', async ({ page, network 
   await expect(page.getByRole('log').getByText('[1]', { exact: true })).toHaveCount(1);
   await expect(page.locator('.term-entry input')).toHaveValue('ech');
   await page.reload();
-  await expect(page.getByRole('log').getByText('[1]', { exact: true })).toHaveCount(1, LONG_TIMEOUT);
+  await expect(page.getByRole('log').getByText('[1]', { exact: true })).toHaveCount(1);
 });
 
 test('a returning learner never sees the first step', async ({ page, network }) => {

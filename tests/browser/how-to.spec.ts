@@ -26,7 +26,7 @@ test('the keyboard leads from the index to a guide, its exercise and back', asyn
   await expect(page.getByRole('link', { name: 'admin guide’s steps' })).toHaveAttribute('href', /pve-docs/);
   await expectNoViolations(page, { within: '.guide-verdict:not([hidden])' });
   await follow('Practise this');
-  await expect(page.locator('.guide-task')).toContainText('rpool', { timeout: 30_000 });
+  await expect(page.locator('.guide-task')).toContainText('rpool');
   await follow('How-to guide');
   await expect(page).toHaveURL(/\/en\/how-to\/replace-boot-disk\/$/);
 });

@@ -5,9 +5,6 @@ import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibil
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
 
-const PATIENT = { timeout: 60_000 };
-test.describe.configure({ timeout: 180_000 });
-
 test('pasted output is checked with its own node names, and only the verdicts are saved', async ({
   page,
 }) => {
@@ -34,7 +31,6 @@ test('pasted output is checked with its own node names, and only the verdicts ar
   await press('Check my build');
   await expect(page.locator('.lc-summary')).toContainText(
     '14 of the 15 goals that the output can show. Not met: 1.',
-    PATIENT,
   );
   await expect(page.locator('.lc-summary')).toBeFocused();
   await expect(goal('cluster/members')).toHaveText('Met castor sees a 2-node cluster');

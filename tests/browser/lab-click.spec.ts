@@ -3,9 +3,6 @@ import { expectNoViolations } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
 
-const PATIENT = { timeout: 60_000 };
-
-test.describe.configure({ timeout: 180_000 });
 test.use({ viewport: { width: 1366, height: 768 } });
 
 test('help marks each control of a step, also if the marker loads late', async ({ page, network }) => {
@@ -17,8 +14,8 @@ test('help marks each control of a step, also if the marker loads late', async (
   // As on a slow connection, the code that marks a control arrives after the learner has asked for it.
   const releaseMarker = await network.hold('**/_astro/MarkerView.*.js');
   await page.goto('/en/labs/lab-01/');
-  await expect(taskPane.locator('.guide-task')).toBeVisible(PATIENT);
-  await expect(button('Type')).toHaveAttribute('aria-pressed', 'true', PATIENT);
+  await expect(taskPane.locator('.guide-task')).toBeVisible();
+  await expect(button('Type')).toHaveAttribute('aria-pressed', 'true');
   await button('Click').click();
   await expect(taskPane.locator('.lab-where')).toContainText('Datacenter → Cluster → Create Cluster');
 
@@ -42,11 +39,11 @@ test('help marks each control of a step, also if the marker loads late', async (
   await marked.click();
   await expect(marked).toHaveText('Create');
   await marked.click();
-  await expect(taskPane.locator('.guide-result')).toBeVisible(PATIENT);
+  await expect(taskPane.locator('.guide-result')).toBeVisible();
   await expect(page.getByRole('dialog', { name: /Task viewer/ })).toBeVisible();
 
   await page.reload();
-  await expect(button('Click')).toHaveAttribute('aria-pressed', 'true', PATIENT);
-  await expect(taskPane.locator('.guide-result')).toBeVisible(PATIENT);
+  await expect(button('Click')).toHaveAttribute('aria-pressed', 'true');
+  await expect(taskPane.locator('.guide-result')).toBeVisible();
   expect(complaints).toEqual([]);
 });

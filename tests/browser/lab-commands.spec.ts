@@ -3,8 +3,6 @@ import { expectNoViolations } from './support/accessibility.ts';
 import { goToNextStep } from './support/task-pane.ts';
 import { test } from './support/test.ts';
 
-const PATIENT = { timeout: 60_000 };
-
 test('on a phone, a slip is corrected and a command inserted', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.addInitScript(() => {
@@ -16,11 +14,11 @@ test('on a phone, a slip is corrected and a command inserted', async ({ page }) 
   const prompt = (host: string) => page.getByLabel(`Command line on ${host}`);
   const create = 'pvecm create demo --link0 10.10.10.11';
 
-  await expect(page.locator('astro-island:not([ssr]) [data-workbench]')).toBeVisible(PATIENT);
+  await expect(page.locator('astro-island:not([ssr]) [data-workbench]')).toBeVisible();
   await prompt('PMX1').fill(create.replace('create', 'craete'));
   await page.keyboard.press('Enter');
   const warning = taskPane.locator('.guide-warning');
-  await expect(warning).toContainText('You typed craete. Did you mean create?', PATIENT);
+  await expect(warning).toContainText('You typed craete. Did you mean create?');
   await expect(taskPane.getByRole('button', { name: /time/i })).toHaveCount(0);
   await expectNoViolations(page, { within: '[data-pane=guide]', state: 'suggestion' });
 

@@ -14,14 +14,13 @@ import { test } from './support/test.ts';
 import { changeLanguage } from './support/workbench.ts';
 
 const LABS = { de: await loadLabs('de'), en: await loadLabs('en') };
-const PATIENT = { timeout: 60_000 };
 
 test.use({ viewport: LAPTOP, reducedMotion: 'reduce' });
 
 async function helpUntil(page: Page, offer: RegExp): Promise<void> {
   const help = page.locator('.guide-help');
   if (/Stelle zeigen/.test(await help.innerText())) await help.click();
-  await expect(help).toHaveText(offer, PATIENT);
+  await expect(help).toHaveText(offer);
   await help.click();
 }
 
@@ -44,7 +43,6 @@ test('the layout check reports a clipped name and overlapping controls', async (
 test('help leads to the result of "Build a cluster"; each step fits a laptop, and the fullest also a phone', async ({
   page,
 }) => {
-  test.setTimeout(300_000);
   const complaints = collectPageErrors(page);
   const { steps } = await loadExercise(BUILD_A_CLUSTER_ID, 'de');
   const fullestTask = largest(steps, (step) => linesOf(openingTexts({ ...step, prediction: undefined })));
@@ -61,7 +59,7 @@ test('help leads to the result of "Build a cluster"; each step fits a laptop, an
     }
   };
   await page.goto('/first-hour/');
-  await expect(page.locator('astro-island:not([ssr]) .lab-where')).toBeVisible(PATIENT);
+  await expect(page.locator('astro-island:not([ssr]) .lab-where')).toBeVisible();
   for (const step of steps) {
     await expect(page.locator('.guide h2')).toHaveText(step.title);
     if (step.prediction) {
@@ -75,7 +73,7 @@ test('help leads to the result of "Build a cluster"; each step fits a laptop, an
     if (step.id === 'plug') await expect(page.locator('[data-pane=timeline]')).toBeInViewport();
     for (const { id } of step.questions) {
       // The question may be there before the help has finished, and a change of mode would stop the help.
-      await expect(page.locator('.guide-help')).toHaveText(/Antwort zeigen/, PATIENT);
+      await expect(page.locator('.guide-help')).toHaveText(/Antwort zeigen/);
       await expect(page.locator('form.question')).toBeVisible();
       await expectModeFits(`${step.id} question ${id}`);
       await helpUntil(page, /Antwort zeigen/);
@@ -83,7 +81,7 @@ test('help leads to the result of "Build a cluster"; each step fits a laptop, an
       await page.getByRole('radio', { name }).check();
       await page.getByRole('radio', { name }).press('Enter');
     }
-    await expect(page.locator('.lab-next')).toBeFocused(PATIENT);
+    await expect(page.locator('.lab-next')).toBeFocused();
     await expectFits(`${step.id} result`, step === fullestResult);
     if (step.id === 'lose') {
       await page.locator('.guide-steps > button').press('Enter');
@@ -96,7 +94,7 @@ test('help leads to the result of "Build a cluster"; each step fits a laptop, an
     await goToNextStep(page);
   }
   const figures = page.locator('.tour-figure');
-  await expect(figures).toHaveText([/^[2-5]\smin/, /\d\s(s|min)/], PATIENT);
+  await expect(figures).toHaveText([/^[2-5]\smin/, /\d\s(s|min)/]);
   const measured = await figures.allInnerTexts();
   await expect(page.locator('.tour-end')).toContainText('Ihre Ausfallzeit');
   await expect(page.getByRole('link', { name: 'Den Kurzkurs beginnen' })).toHaveAttribute(
@@ -111,7 +109,7 @@ test('help leads to the result of "Build a cluster"; each step fits a laptop, an
   await expectNoSidewaysScroll(page);
   await changeLanguage(page, 'English');
   await expect(page.locator('html')).toHaveAttribute('lang', 'en');
-  await expect(figures, 'the result is kept').toHaveText(measured, PATIENT);
+  await expect(figures, 'the result is kept').toHaveText(measured);
   expect(complaints).toEqual([]);
 });
 
@@ -128,11 +126,10 @@ test('the HTML of every lab has its first step and its buttons, in both language
 });
 
 test('every paper lab shows a figure or tool beside its question, on the first screen', async ({ page }) => {
-  test.slow();
   for (const { id } of LABS.de.filter(({ start }) => !start)) {
     await page.goto(`/${labSlug(id)}/`);
     const picture = page.locator('.lab-tool astro-island:not([ssr]) :is(.widget-stage, .live-stages)');
-    await expect(picture, id).toBeInViewport({ ratio: 0.5, ...PATIENT });
+    await expect(picture, id).toBeInViewport({ ratio: 0.5 });
     await expect(page.locator('.question :is(input, select)').last(), id).toBeInViewport({ ratio: 1 });
     await expect(page.locator('.lab-tool [data-phase="still"]'), `${id} hides its result`).toHaveCount(0);
   }
@@ -148,7 +145,7 @@ test('on a phone, a paper lab’s next question and hint appear above its row of
     );
     return buttons.y - box.y - box.height;
   };
-  await lab.getByRole('textbox').fill('10.95', PATIENT);
+  await lab.getByRole('textbox').fill('10.95');
   await page.keyboard.press('Enter');
   await expect(lab.getByRole('textbox')).toBeEmpty();
   await expect.poll(() => gapBelow('input')).toBeGreaterThanOrEqual(0);
@@ -166,7 +163,7 @@ for (const [at, { lab, kinds }] of hardestOfEachKind(LABS.de).entries()) {
     await page.addInitScript(() => localStorage.setItem('quorate-input-mode', 'click'));
     await page.emulateMedia({ colorScheme: at % 2 === 0 ? 'light' : 'dark' });
     await page.goto(`/${labSlug(lab.id)}/`);
-    await expect(page.locator('astro-island:not([ssr]) .guide h2')).toBeVisible(PATIENT);
+    await expect(page.locator('astro-island:not([ssr]) .guide h2')).toBeVisible();
     await expectFits(lab.id);
     if (lab.start) {
       await switchTo(page, 'Tippen');

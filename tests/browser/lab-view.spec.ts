@@ -1,20 +1,17 @@
 /** Labs in the web interface on a phone, where the guide and the work area share little room. */
-
 import { expect, type Locator, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { goToNextStep } from './support/task-pane.ts';
 import { test } from './support/test.ts';
 import { speedUp } from './support/workbench.ts';
 
-const PATIENT = { timeout: 60_000 };
-
 /** The lab with its web interface in front, and time running fast. */
 async function openWeb(page: Page, id: string): Promise<Locator> {
   await page.goto(`/en/labs/${id}/`);
   const lab = page.locator(`#${id}`);
-  await expect(lab.locator('.guide-steps > button')).toBeVisible(PATIENT);
+  await expect(lab.locator('.guide-steps > button')).toBeVisible();
   await lab.getByRole('button', { name: 'pmx1:8006' }).click();
-  await expect(lab.getByRole('treeitem').first()).toBeVisible(PATIENT);
+  await expect(lab.getByRole('treeitem').first()).toBeVisible();
   await speedUp(lab);
   return lab;
 }
@@ -38,7 +35,7 @@ test.describe('on a phone', () => {
     await lab.getByRole('button', { name: 'Skip', exact: true }).tap();
     await lab.getByRole('button', { name: 'Enlarge guide' }).tap();
     await moveTo(/^101/, 'PMX2');
-    await expect(lab.locator('.guide-goals')).toContainText('Reached: CT 101', PATIENT);
+    await expect(lab.locator('.guide-goals')).toContainText('Reached: CT 101');
     await expectNoViolations(page, { within: '#l1-2', state: 'the lab on a phone', bothThemes: false });
   });
 
@@ -61,7 +58,7 @@ test.describe('on a phone', () => {
     const lab = page.locator('#l1-4');
     const answer = lab.locator('#lab-question .answer-card').last();
     const workHeight = () => lab.locator('.wb-panes').evaluate(({ clientHeight }) => clientHeight);
-    await expect(page.locator('astro-island:not([ssr]) .lab-predict')).toBeVisible(PATIENT);
+    await expect(page.locator('astro-island:not([ssr]) .lab-predict')).toBeVisible();
     await lab.getByRole('button', { name: 'Überspringen' }).tap();
     await expect(answer).toBeInViewport({ ratio: 0.99 });
     const before = await workHeight();

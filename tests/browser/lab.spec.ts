@@ -7,14 +7,11 @@ import { goToNextStep } from './support/task-pane.ts';
 import { test } from './support/test.ts';
 import { changeLanguage } from './support/workbench.ts';
 
-const PATIENT = { timeout: 60_000 };
 const TASK = ['.guide-task', '.guide-actions'];
 
 const joinCluster = await loadExercise('LAB-01', 'de');
 const loseQuorum = await loadExercise('LAB-02', 'de');
 
-// Simulating minutes of cluster time is slow when many tests share a CPU.
-test.describe.configure({ timeout: 180_000 });
 test.use({ viewport: { width: 1366, height: 768 } });
 
 async function expectInView(page: Page, selectors: readonly string[]): Promise<void> {
@@ -39,7 +36,7 @@ test('a lab is done by keyboard, and the attempt survives a link to the lesson a
   const { hash } = new URL(await hands.link());
 
   await page.goto(`/clustering/what-a-cluster-is/${hash}`, { waitUntil: 'commit' });
-  await expect(page.locator('.guide-steps > button')).toHaveText('Schritt 2 von 3', PATIENT);
+  await expect(page.locator('.guide-steps > button')).toHaveText('Schritt 2 von 3');
   await expect(page.locator('.guide-goals')).toContainText('Offen: PMX2 sieht');
   for (const step of joinCluster.steps.slice(1)) {
     await expectWorkbenchInView(page, step.id);
@@ -49,23 +46,20 @@ test('a lab is done by keyboard, and the attempt survives a link to the lesson a
   // The finished lab counts its lesson, and so leads to the next one.
   await expect(page.getByRole('link', { name: 'Weiter: Live-Migration' })).toBeVisible();
   await page.getByRole('button', { name: 'Fehler vorführen' }).click();
-  await page.getByRole('button', { name: 'Korrektur vorführen' }).click(PATIENT);
+  await page.getByRole('button', { name: 'Korrektur vorführen' }).click();
   await expect(page.locator('.guide h2')).toHaveText(joinCluster.mistake.wayBack.title);
   await changeLanguage(page, 'English');
   await expect(page.locator('html')).toHaveAttribute('lang', 'en');
-  await expect(page.getByRole('link', { name: 'Continue: Live migration' })).toBeVisible(PATIENT);
+  await expect(page.getByRole('link', { name: 'Continue: Live migration' })).toBeVisible();
   await page.goto('/en/clustering/what-a-cluster-is/');
   await expect(page.getByRole('link', { name: 'Continue lab' })).toBeHidden();
   await page.getByRole('link', { name: /^Try it in a lab/ }).click();
-  await expect(page.locator('.lab-figures')).toHaveText(
-    `Simulated time: ${figures?.[0]} · Your actions: 6`,
-    PATIENT,
-  );
+  await expect(page.locator('.lab-figures')).toHaveText(`Simulated time: ${figures?.[0]} · Your actions: 6`);
 });
 
 test('a paper lab is reached by its old anchor and keeps its answers', async ({ page }) => {
   await page.goto('/en/availability/formula/#l2-1', { waitUntil: 'commit' });
-  await expect(page.locator('astro-island:not([ssr]) .lab-paper')).toBeVisible(PATIENT);
+  await expect(page.locator('astro-island:not([ssr]) .lab-paper')).toBeVisible();
   await page.locator('.question input').fill('99.932');
   await page.keyboard.press('Enter');
   await expect(page.locator('.lab-answered')).toBeVisible();
@@ -84,16 +78,16 @@ test('a lab starts after a failed download is retried, and its first step works 
   const restore = await network.fail('**/task-pane-parts.*.js');
   await page.goto('/en/labs/lab-02/');
   const retry = page.getByRole('button', { name: /^(Retry|Try again)/ });
-  await expect(retry).toBeVisible(PATIENT);
+  await expect(retry).toBeVisible();
   restore();
   await retry.click();
-  await page.getByRole('button', { name: 'Skip', exact: true }).click(PATIENT);
+  await page.getByRole('button', { name: 'Skip', exact: true }).click();
   await page.getByRole('button', { name: /^Help: hint/ }).click();
   await page.getByRole('button', { name: 'Terminal', exact: true }).click();
   await expect(page.locator('[data-picture]')).toBeHidden();
   await page.getByRole('button', { name: 'Power off PMX2' }).click();
   await expect(page.locator('[data-picture]'), 'a fault brings the picture to the front').toBeInViewport();
-  await page.getByRole('radio', { name: 'cluster not ready' }).check(PATIENT);
+  await page.getByRole('radio', { name: 'cluster not ready' }).check();
   await expectNoViolations(page);
   await page.keyboard.press('Enter');
   await expectInView(page, ['.guide-result']);

@@ -17,9 +17,7 @@ test('one click on the landing page shows a failover', async ({ page }) => {
   expect(downloads).toEqual([]);
 
   await cluster.getByRole('button', { name: 'Pull the plug on PMX1' }).click();
-  await expect(cluster.getByRole('button', { name: 'PMX2, VM 100: running' })).toBeVisible({
-    timeout: 30_000,
-  });
+  await expect(cluster.getByRole('button', { name: 'PMX2, VM 100: running' })).toBeVisible();
   expect(downloads).toHaveLength(1);
   await expect(cluster.locator('[data-counter=lost]')).toHaveText('VM 100 data lost 2:00 min');
   await expect.poll(() => spoken.join()).toMatch(/running on PMX2.* downtime: \d min.* data lost: 120 s\./);

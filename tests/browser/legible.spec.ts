@@ -4,8 +4,6 @@ import { expectStep, finishStep, resumeDemoClock, stopDemoClock } from './suppor
 import { test } from './support/test.ts';
 import { sheet, tooSmall } from './support/text-sizes.ts';
 
-const PATIENT = { timeout: 30_000 };
-
 for (const { root, width, height, format, scale } of [
   { root: '/', width: 1280, height: 720, format: '16:9', scale: 1 },
   { root: '/en/', width: 1024, height: 768, format: '4:3', scale: 0.8 },
@@ -13,11 +11,11 @@ for (const { root, width, height, format, scale } of [
   test(`every slide of the talk can be read from the last row (${root} in ${format})`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.goto(`${root}presenter/deck/?view=audience&deck=talk&format=${format}`);
-    await expect(sheet(page)).toBeVisible(PATIENT);
+    await expect(sheet(page)).toBeVisible();
     const slides = await page.locator('.slide[data-of-talk]').count();
     for (let slide = 0; slide < slides; slide++) {
       if (await sheet(page).locator('.demo').count())
-        await expect(sheet(page).locator('.demo-picture svg')).toBeVisible(PATIENT);
+        await expect(sheet(page).locator('.demo-picture svg')).toBeVisible();
       // Poll, because a slide is only scaled at its first paint.
       await expect.poll(() => tooSmall(page, scale), `slide ${slide + 1}`).toEqual([]);
       await page.keyboard.press('Shift+ArrowRight');
@@ -57,7 +55,7 @@ async function expectLegibleDemo(page: Page, label: string): Promise<void> {
 async function startStep(page: Page, id: string): Promise<void> {
   await page.keyboard.press('PageDown');
   const step = page.locator(`.demo[data-step="${id}"]:not([data-phase="loading"])`);
-  await expect(step).toBeVisible(PATIENT);
+  await expect(step).toBeVisible();
   if ((await step.getAttribute('data-phase')) === 'ready') await page.keyboard.press('PageDown');
 }
 
@@ -72,7 +70,6 @@ async function skipToResult(page: Page, id: string): Promise<void> {
 test("the clicked steps of the webinar's demo up to the failover are legible in a screen share", async ({
   page,
 }) => {
-  test.slow();
   const steps = readExercise('labs/live-demo').file.lists?.webinar ?? [];
   await openDemo(page, '/presenter/webinar/#slide-12', 'click');
   await expectStep(page, steps[0] ?? '', 'ready');
@@ -81,7 +78,7 @@ test("the clicked steps of the webinar's demo up to the failover are legible in 
     if (hasDialog) await stopDemoClock(page, '.slide[data-place="current"] .pve-form');
     await startStep(page, id);
     if (hasDialog) {
-      await expect(sheet(page).locator('.pve-form')).toBeVisible(PATIENT);
+      await expect(sheet(page).locator('.pve-form')).toBeVisible();
       await expectLegibleDemo(page, `the dialog of ${id}`);
     }
     await skipToResult(page, id);

@@ -4,9 +4,6 @@ import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibil
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
 
-const PATIENT = { timeout: 60_000 };
-
-test.describe.configure({ timeout: 180_000 });
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
 test('a pasted cluster gets a verdict and a fix, and is shared without its names', async ({ page }) => {
@@ -18,7 +15,7 @@ test('a pasted cluster gets a verdict and a fix, and is shared without its names
   await page.keyboard.insertText(`<img src=x> secret remark\n${EXAMPLE}`);
   await page.getByRole('button', { name: 'Analyse' }).press('Enter');
   await expect(page.getByRole('heading', { name: 'Report for “office”' })).toBeFocused();
-  await expect(finished).toBeVisible(PATIENT);
+  await expect(finished).toBeVisible();
   await expect(page.locator('#mc-verdict')).toContainText(/Action needed.*critical risk/);
   await expect(page.locator('#mc-verdict')).toBeInViewport();
   await expect(page.getByText('The data is from 2 March 2026')).toBeInViewport();
@@ -31,7 +28,7 @@ test('a pasted cluster gets a verdict and a fix, and is shared without its names
   await risk.getByRole('button', { name: 'Copy for atlas' }).press('Enter');
   await expect(risk.getByText('Copied.')).toBeVisible();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/^zpool attach 'tank' 'sdc'/);
-  await expect(risk).toContainText('the fix removes this risk', PATIENT);
+  await expect(risk).toContainText('the fix removes this risk');
   await expect(
     risk
       .getByRole('row', { name: /^Disk in tank on atlas/ })
@@ -59,7 +56,7 @@ test('a pasted cluster gets a verdict and a fix, and is shared without its names
 
   await page.setViewportSize({ width: 320, height: 700 });
   await page.goto(link);
-  await expect(finished).toBeVisible(PATIENT);
+  await expect(finished).toBeVisible();
   await expect(page.getByText('Its commands do not fit the real cluster')).toBeVisible();
   await expect(page.locator('#my-cluster')).toContainText('Back on node2');
   await expect(page.locator('#my-cluster')).not.toContainText(/atlas|192\.0/);
@@ -75,9 +72,9 @@ test('a failure opens in the workbench, and the report survives Back and a switc
   await page.getByRole('button', { name: 'Load example' }).click();
   await expect(page.getByRole('heading', { name: 'Report for “office”' })).toBeVisible();
   const open = page.getByRole('button', { name: 'Open: Node atlas' });
-  await open.click(PATIENT);
+  await open.click();
   const bench = page.getByRole('dialog', { name: 'Failure: Node atlas' });
-  await expect(bench.locator('[data-pane="cluster"]')).toContainText('No power', PATIENT);
+  await expect(bench.locator('[data-pane="cluster"]')).toContainText('No power');
   await expectNoViolations(page, { within: 'dialog[open]', bothThemes: false });
   await page.goBack();
   await expect(bench).toBeHidden();
@@ -110,7 +107,7 @@ test('on a phone, the fixes and what is never checked are folded, and print show
   await expect(page.locator('astro-island[ssr]:has(#my-cluster)')).toHaveCount(0);
   await page.getByRole('button', { name: 'Beispiel laden' }).click();
   const list = page.locator('.mc-never');
-  await expect(list.getByText(/Nie geprüft/)).toBeVisible(PATIENT);
+  await expect(list.getByText(/Nie geprüft/)).toBeVisible();
   await expect(list).not.toContainText('Bootloader', { useInnerText: true });
   await expect(page.getByText('zpool attach')).toBeHidden();
   await page.emulateMedia({ media: 'print' });

@@ -5,8 +5,6 @@ import { openFully } from './support/quiet-network.ts';
 import { test } from './support/test.ts';
 import { expectPictureReady } from './support/workbench.ts';
 
-const PATIENT = { timeout: 60_000 };
-
 test.use({ viewport: { width: 1366, height: 768 } });
 
 async function expectOneTabStop(page: Page, picture: Locator): Promise<void> {
@@ -36,7 +34,7 @@ async function expectOneTabStop(page: Page, picture: Locator): Promise<void> {
 
 test('the cluster and the pool picture are one Tab stop each', async ({ page }) => {
   await page.goto('/en/sandbox/');
-  await expectPictureReady(page, PATIENT);
+  await expectPictureReady(page);
   await expectOneTabStop(page, page.getByRole('toolbar', { name: 'Picture of the cluster' }));
   await page.getByRole('button', { name: 'Pool', exact: true }).click();
   await expectOneTabStop(page, page.getByRole('toolbar', { name: 'Picture of the pools' }));
@@ -46,11 +44,11 @@ test('the focus returns from a fault menu and follows a guest to another node', 
   await openFully(page, '/en/');
   const guestOn = (node: string) => page.locator(`button[data-part="guest ${node} 100"]`);
   await page.getByRole('button', { name: 'Cut power: PMX1' }).press('Enter');
-  await expect(page.getByRole('button', { name: 'Turn on: PMX1' })).toBeFocused(PATIENT);
+  await expect(page.getByRole('button', { name: 'Turn on: PMX1' })).toBeFocused();
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('menuitem').first()).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(guestOn('PMX1')).toBeFocused();
-  await expect(guestOn('PMX2')).toBeFocused(PATIENT);
+  await expect(guestOn('PMX2')).toBeFocused();
 });

@@ -35,7 +35,6 @@ async function expectAccessible(page: Page): Promise<void> {
 }
 
 test('the placement test works by keyboard, survives a reload and moves the start', async ({ page }) => {
-  test.setTimeout(180_000);
   const complaints = collectPageErrors(page);
   await page.setViewportSize({ width: 320, height: 640 });
   await page.goto('/en/progress/');

@@ -1,11 +1,9 @@
 /** The released samples that need a browser open on their pages without loss. `tests/unit/released/` opens the others. */
-
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { BROWSER_SAMPLES } from '../released/browser-samples.ts';
 import { readSettings, readText, wantedSettings } from '../released/read-page.ts';
 import { madeAt, RELEASES, type Sample } from '../released/samples.ts';
-import { LONG_TIMEOUT } from './support/admin.ts';
 import { expectRun, openSample, runStatusCommands } from './support/released.ts';
 import { test } from './support/test.ts';
 import { waitForWidget } from './support/widgets.ts';
@@ -60,9 +58,8 @@ for (const { version, samples } of RELEASES)
       else if (sample.id) await waitForWidget(page, sample.id);
       if (chosen && sample.kind !== 'run') await expectChosen(page, chosen);
       const read = () => page.evaluate(readText);
-      // The page may have to replay a saved run first.
-      for (const text of says) await expect.poll(read, LONG_TIMEOUT).toContain(text);
-      for (const pattern of matches) await expect.poll(read, LONG_TIMEOUT).toMatch(new RegExp(pattern, 'i'));
+      for (const text of says) await expect.poll(read).toContain(text);
+      for (const pattern of matches) await expect.poll(read).toMatch(new RegExp(pattern, 'i'));
       await expect
         .poll(() => page.evaluate(readSettings))
         .toEqual(expect.arrayContaining(wantedSettings(settings)));

@@ -21,10 +21,10 @@ const powerButton = (panel: Locator, action: string, host: string) =>
   panel.getByRole('button', { name: new RegExp(`^${action}: .*${host}$`) });
 
 /** Opens the text description and switches to real time, so that no state passes before it is checked. */
-async function describeCluster(page: Page, wait = {}): Promise<Locator> {
+async function describeCluster(page: Page): Promise<Locator> {
   const workbench = await waitForWidget(page, 'sandbox');
   await chooseInMenu(workbench, /^(Zustand des Clusters als Text zeigen|Describe the cluster in words)$/);
-  await expect(workbench.locator('.pic-description li').first()).toBeVisible(wait);
+  await expect(workbench.locator('.pic-description li').first()).toBeVisible();
   await workbench.locator('.wb-controls select').selectOption('1');
   return workbench;
 }
@@ -143,7 +143,7 @@ test('a web interface tab selected before hydration opens', async ({ page, netwo
   const terminal = page.locator('#sandbox');
   await terminal.getByRole('button', { name: 'https://pmx2:8006' }).click();
   release();
-  await expect(terminal.getByRole('treeitem').first()).toBeVisible({ timeout: 60_000 });
+  await expect(terminal.getByRole('treeitem').first()).toBeVisible();
   await expect(terminal.getByRole('button', { name: 'https://pmx2:8006', pressed: true })).toBeVisible();
 });
 
@@ -184,8 +184,7 @@ test('a link with 200 inputs leads to the same World in the browser as in Node, 
   const run = encodeRun({ scenario, seed: 1, ...journal, outcome: outcomeOf(simulation.world) });
 
   await page.goto(`/sandbox/#sandbox?sandbox=run:${run}`);
-  // The description appears after the replay, which can take twenty seconds on a busy machine.
-  const panel = await describeCluster(page, { timeout: 60_000 });
+  const panel = await describeCluster(page);
   await expect(panel.locator('.pic-description')).toContainText('PMX');
   await expect(page.locator('.scene-notice')).toBeEmpty();
   const link = await copyLink(panel);

@@ -9,11 +9,7 @@ import { test } from './support/test.ts';
 
 const joinCluster = await loadExercise('LAB-01', 'de');
 
-const PATIENT = { timeout: 60_000 };
-test.describe.configure({ timeout: 180_000 });
-
-const press = (page: Page, name: string) =>
-  page.getByRole('button', { name, exact: true }).press('Enter', PATIENT);
+const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).press('Enter');
 
 async function expectAccessible(page: Page): Promise<void> {
   await expectNoViolations(page, { within: 'main' });
@@ -86,7 +82,7 @@ test('a lab and an exam survive a closed tab, and export, delete and import', as
   await expect(page.locator('a[data-next-step]')).toContainText('Start the tour');
 
   await page.goto(solved);
-  await expect(page.getByText('Dieser Durchgang zählt nicht')).toBeVisible(PATIENT);
+  await expect(page.getByText('Dieser Durchgang zählt nicht')).toBeVisible();
   await page.goto('/en/progress/');
   await expect(page.getByRole('button', { name: 'Import' })).toBeEnabled();
   await expect(page.locator('[data-total=labs]')).toHaveCount(0);
@@ -103,10 +99,10 @@ test('the practical part resumes, is graded on its cluster and ends in a certifi
   await importFile(page, Buffer.from(file));
   await expect(page.locator('a[data-next-step]')).toContainText('Continue: Final exam');
   await page.locator('a[data-next-step]').press('Enter');
-  await expect(page.locator('.exam-count')).toHaveText('7 of 10 tasks complete', PATIENT);
+  await expect(page.locator('.exam-count')).toHaveText('7 of 10 tasks complete');
   await page.locator('.term-entry input').fill(`ssh PMX2 pvesr enable ${vmid}-0`);
   await page.keyboard.press('Enter');
-  await expect(page.locator('.exam-count')).toHaveText('8 of 10 tasks complete', PATIENT);
+  await expect(page.locator('.exam-count')).toHaveText('8 of 10 tasks complete');
   await expect(page.locator('.guide-result')).toContainText('Complete: The VM replicates');
   await expectAccessible(page);
   await press(page, 'Next task');
@@ -116,7 +112,7 @@ test('the practical part resumes, is graded on its cluster and ends in a certifi
   await press(page, 'Go to submission');
   await page.getByLabel('Downtime in s').fill(String(Math.round(failover.downtimeS)));
   await page.reload();
-  await page.getByLabel('Data loss in s').fill(`${Math.round(failover.lostS)} s`, PATIENT);
+  await page.getByLabel('Data loss in s').fill(`${Math.round(failover.lostS)} s`);
   await expect(page.locator('.exam-count')).toHaveText('8 of 10 tasks complete');
   await expectAccessible(page);
   await press(page, 'Submit');

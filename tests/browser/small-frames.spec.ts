@@ -4,7 +4,6 @@ import { expectNoSidewaysScroll } from './support/accessibility.ts';
 import { goToNextStep } from './support/task-pane.ts';
 import { test } from './support/test.ts';
 
-const PATIENT = { timeout: 60_000 };
 const WHOLE = { ratio: 0.99 };
 const MOODLE = { width: 714, height: 666 };
 const ZOOMED = { width: 683, height: 384 };
@@ -19,7 +18,7 @@ async function expectUsable(pane: Locator): Promise<void> {
 async function openBuildACluster(page: Page): Promise<void> {
   await page.addInitScript(() => localStorage.setItem('quorate-input-mode', 'click'));
   await page.goto('/en/first-hour/');
-  await expect(page.locator('.pve-tree')).toBeVisible(PATIENT);
+  await expect(page.locator('.pve-tree')).toBeVisible();
 }
 
 test('a task stays in view beside its controls', async ({ page }) => {

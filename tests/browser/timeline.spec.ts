@@ -8,7 +8,6 @@ import { tabTo } from './support/widgets.ts';
 import { agreeToDiscard } from './support/workbench.ts';
 
 const SCENARIO = 'pair-qdevice';
-const PATIENT = { timeout: 30_000 };
 
 /** Eight minutes in which a node loses its power and its guest starts on the other one. */
 function lostNode(): string {
@@ -33,7 +32,7 @@ test('a what-if run shows the alternative outcome, by keyboard', async ({ page }
   await page.goto(`/terminal/#?terminal=run:${lostNode()}`);
   const timeline = page.locator('[data-pane="timeline"]');
   await timeline.locator('.tl-toggle').press('Enter');
-  await expect(timeline).toContainText(BACK, PATIENT);
+  await expect(timeline).toContainText(BACK);
 
   await timeline.getByRole('slider', { name: 'Zurückspulen' }).press('Home');
   // After a rewind, the timeline still describes the whole run.
@@ -42,14 +41,14 @@ test('a what-if run shows the alternative outcome, by keyboard', async ({ page }
   await tabTo(page, timeline.getByRole('button', { name: /QDevice-Host zeuge/ }));
   await page.keyboard.press('Enter');
   const other = timeline.locator('.timeline-other');
-  await expect(other).toContainText(AWAY, PATIENT);
+  await expect(other).toContainText(AWAY);
   await expectNoViolations(page, { within: '[data-pane="timeline"]' });
   await page.setViewportSize({ width: 320, height: 640 });
   await expectNoSidewaysScroll(page);
 
   await other.getByRole('button', { name: 'Mit diesem Lauf weitermachen' }).press('Enter');
   await agreeToDiscard(page);
-  await expect(timeline.locator('.timeline > .timeline-outages')).toContainText(AWAY, PATIENT);
+  await expect(timeline.locator('.timeline > .timeline-outages')).toContainText(AWAY);
   await other.getByRole('button', { name: 'Vergleich schließen' }).press('Enter');
   await expect(other).toHaveCount(0);
   expect(complaints).toEqual([]);

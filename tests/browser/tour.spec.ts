@@ -4,7 +4,6 @@ import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibil
 import { recordAnnouncements } from './support/announcements.ts';
 import { test } from './support/test.ts';
 
-const ANSWERING = { timeout: 30_000 };
 const GAME = '#figure-dual-node-finished';
 
 const resultOf = (page: Page) => page.locator(GAME).getByRole('status');
@@ -27,7 +26,7 @@ test.describe('at 320 px with reduced motion', () => {
     const press = async (...names: string[]) => {
       for (const name of names) await game.getByRole('button', { name }).press('Enter');
     };
-    const hear = (text: RegExp) => expect.poll(() => said.join(), ANSWERING).toMatch(text);
+    const hear = (text: RegExp) => expect.poll(() => said.join()).toMatch(text);
     await press('Cut LAN 1 of PMX1', 'Cut LAN 2 of PMX1');
     await hear(/HA does not notice a LAN failure/);
     await hear(/solved: Close the shop for good/);
@@ -47,7 +46,7 @@ test.describe('on a phone', () => {
 
   test('the challenge, the cluster and a long verdict fit below the header', async ({ page }) => {
     await page.goto(`/tour/${GAME}?shop=moves:replication.pmx1`);
-    await expect(resultOf(page)).toContainText('HA-Master', ANSWERING);
+    await expect(resultOf(page)).toContainText('HA-Master');
     const parts = [page.getByRole('banner'), page.locator(`${GAME} .live-ask:visible`), resultOf(page)];
     const [header, challenge, verdict] = await Promise.all(parts.map((part) => part.boundingBox()));
     expect(verdict.y + verdict.height - challenge.y).toBeLessThan(844 - header.height);
@@ -66,7 +65,7 @@ test('a link replays its moves, and "Copy link" passes them on', async ({ page, 
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto(`/en/tour/${GAME}?shop=without:ha,moves:link0.pmx1`);
-  await expect(resultOf(page)).toContainText('without HA nothing starts the shop', ANSWERING);
+  await expect(resultOf(page)).toContainText('without HA nothing starts the shop');
   await expect(resultOf(page).getByRole('link')).toHaveAttribute('href', '/en/dual-node/configuring-ha/');
   await page.locator(GAME).getByRole('button', { name: 'Copy link' }).click();
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(page.url());

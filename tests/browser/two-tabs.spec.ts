@@ -4,8 +4,6 @@ import { packFile } from '#course/files/packed.ts';
 import { INTRANET_HOST, SHARED_PROCESS_FLAGS } from '#tools/browser/chromium.ts';
 import { SHARED_PAPER_LAB } from '../unit/course/exercise/shared-files.ts';
 
-const PATIENT = { timeout: 60_000 };
-
 test.use({
   baseURL: ({ baseURL }, use) => use(baseURL?.replace('localhost', INTRANET_HOST)),
   // The hand-over depends on timing, so each tab gets its own process, as it does for a learner.
@@ -19,10 +17,10 @@ test.use({
 const offer = (page: Page) => page.getByRole('button', { name: 'Continue here' });
 const record = (page: Page) => page.evaluate(() => localStorage.getItem('quorate.record /'));
 const expectOutput = (page: Page, word: string) =>
-  expect(page.locator('.term-log')).toContainText(`${word}-42`, PATIENT);
+  expect(page.locator('.term-log')).toContainText(`${word}-42`);
 
 async function enter(page: Page, word: string): Promise<void> {
-  await expect(page.locator('.term-status')).toContainText(/Ready|exit code/, PATIENT);
+  await expect(page.locator('.term-status')).toContainText(/Ready|exit code/);
   await page.locator('.term-entry input').fill(`echo ${word}-$((6*7))`);
   await page.keyboard.press('Enter');
   await expectOutput(page, word);

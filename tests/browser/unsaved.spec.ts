@@ -21,7 +21,7 @@ test('a practical exam is rescued from a full storage, up to its last command', 
   await page.goto('/favicon.svg');
   await page.evaluate((file) => localStorage.setItem('quorate.record /', file), nearlyPassedExam().file);
   await page.goto('/en/exam/final/');
-  await expect(page.locator('.exam-count')).toBeVisible({ timeout: 60_000 });
+  await expect(page.locator('.exam-count')).toBeVisible();
   await enter(page, 'echo stored');
   expect(await asksBeforeLeaving(page)).toBe(false);
   await fillStorage(page);
@@ -84,11 +84,11 @@ test('with blocked storage, "Build a cluster", a lab and a guide open without an
   await page.addInitScript(blockStorage);
   const errors = collectPageErrors(page);
   await page.goto('/en/first-hour/');
-  await expect(page.getByRole('treeitem', { name: /^Datacenter/ })).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByRole('treeitem', { name: /^Datacenter/ })).toBeVisible();
 
   await page.goto('/en/labs/lab-01/');
   await enter(page, 'echo $((6 * 7))x');
-  await expect(page.locator('[data-pane=terminal]')).toContainText('42x', { timeout: 60_000 });
+  await expect(page.locator('[data-pane=terminal]')).toContainText('42x');
 
   await page.goto('/en/how-to/unlock-guest/');
   await expect(page.getByLabel('Guest ID').first()).toBeEditable();

@@ -4,7 +4,6 @@ import { expectNothingClipped } from './support/layout.ts';
 import { test } from './support/test.ts';
 import { paneTab } from './support/workbench.ts';
 
-const PATIENT = { timeout: 60_000 };
 const HINT = 'astro-island:not([ssr]) .wb-keys';
 const SHORTCUT = 'Control+,';
 
@@ -20,7 +19,7 @@ test('in Click mode the terminal takes room only while it is used', async ({ pag
   await prefer(page, 'quorate-terminal', 'plain');
   await page.goto('/en/sandbox/');
   const prompt = page.locator('.term-entry input');
-  await expect(page.getByRole('tree')).toBeVisible(PATIENT);
+  await expect(page.getByRole('tree')).toBeVisible();
   await paneTab(page, 'Cluster').click();
   await expect(prompt).toBeHidden();
   expect(await heightOf(page, 'terminal')).toBeLessThan(48);
@@ -33,7 +32,7 @@ test('in Click mode the terminal takes room only while it is used', async ({ pag
   await paneTab(page, 'Cluster').click();
   await expect(prompt).toBeHidden();
   await page.getByRole('button', { name: 'Run: ha-manager status' }).click();
-  await expect(page.getByText('service vm:100')).toBeVisible(PATIENT);
+  await expect(page.getByText('service vm:100')).toBeVisible();
 });
 
 test("the shortcut leads to the full terminal's prompt and back", async ({ page }) => {
@@ -41,9 +40,9 @@ test("the shortcut leads to the full terminal's prompt and back", async ({ page 
   await page.goto('/en/labs/lab-02/');
   const prompt = page.locator('.xterm-helper-textarea');
   const answer = page.locator('.lab-predict input').first();
-  await expect(prompt).toBeAttached(PATIENT);
-  await expect(page.locator(HINT)).toHaveText('Go to terminal or web interface: Ctrl+comma', PATIENT);
-  await answer.focus(PATIENT);
+  await expect(prompt).toBeAttached();
+  await expect(page.locator(HINT)).toHaveText('Go to terminal or web interface: Ctrl+comma');
+  await answer.focus();
   await page.keyboard.press(SHORTCUT);
   await expect(prompt).toBeFocused();
   await expect(page.locator(HINT)).toContainText('Esc, then Tab');
@@ -53,7 +52,7 @@ test("the shortcut leads to the full terminal's prompt and back", async ({ page 
 
 test('the shortcut leaves a dialog of the web interface and returns to its field', async ({ page }) => {
   await page.goto('/en/first-hour/');
-  await expect(page.locator(HINT)).toContainText('Ctrl+comma', PATIENT);
+  await expect(page.locator(HINT)).toContainText('Ctrl+comma');
   await page.getByRole('tab', { name: 'Cluster', exact: true }).click();
   await page.getByRole('button', { name: 'Create Cluster', exact: true }).click();
   const field = page.getByRole('dialog').getByRole('combobox').first();
@@ -71,7 +70,7 @@ test('beside a lesson, nothing in the dock is clipped, and the shortcut returns 
   await page.locator('#figure-cluster-configuration .live-more > summary').click();
   const run = page.getByRole('button', { name: /^Ausführen: pvecm create/ });
   await run.click();
-  await expect(page.locator('.term :is(input, textarea)')).toBeFocused(PATIENT);
+  await expect(page.locator('.term :is(input, textarea)')).toBeFocused();
   const cut = await page
     .locator(
       '.wb :is(.wb-toolbar, .browser-bar, .browser-tabs, .wb-keys, .pic-readout, .term-head, .tl-head)',
@@ -83,7 +82,7 @@ test('beside a lesson, nothing in the dock is clipped, and the shortcut returns 
     );
   expect(cut).toEqual([]);
   const dock = page.locator('.wb[data-layout="dock"]');
-  await expect(dock.getByRole('button', { name: /: PMX2$/ })).toBeVisible(PATIENT);
+  await expect(dock.getByRole('button', { name: /: PMX2$/ })).toBeVisible();
   await expectNothingClipped(page, 'the dock', dock);
   await page.keyboard.press(SHORTCUT);
   await expect(run).toBeFocused();
@@ -94,7 +93,7 @@ test.describe('on a phone', () => {
 
   test('every tab shows the same row of tabs', async ({ page }) => {
     await page.goto('/first-hour/');
-    await expect(page.locator('.pve')).toBeVisible(PATIENT);
+    await expect(page.locator('.pve')).toBeVisible();
     const tabs = page.locator('.browser-tabs').getByRole('button');
     const names = ['Cluster', 'Pool', 'Terminal', 'pmx1:8006', 'pmx2:8006'];
     for (const name of names) {

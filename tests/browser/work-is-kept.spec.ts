@@ -76,12 +76,7 @@ function press(page: Page, name: string, share: number): Promise<boolean> {
 
 async function whenIdle(page: Page): Promise<void> {
   await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))));
-  await expect(page.locator('[data-state="seeking"], [data-state="asleep"], .wb-view[inert]')).toHaveCount(
-    0,
-    {
-      timeout: 60_000,
-    },
-  );
+  await expect(page.locator('[data-state="seeking"], [data-state="asleep"], .wb-view[inert]')).toHaveCount(0);
 }
 
 async function typeInTerminal(page: Page, line: string): Promise<void> {
@@ -185,9 +180,7 @@ async function walk(page: Page, seed: number) {
     if (name.startsWith('Rewind')) await type();
     if (menu || draw(10) > 0) continue;
     await page.reload();
-    await expect(page.locator('[data-workbench] .wb-menu, .exam h2').first()).toBeVisible({
-      timeout: 60_000,
-    });
+    await expect(page.locator('[data-workbench] .wb-menu, .exam h2').first()).toBeVisible();
     // A rewind has a different effect at each point of the walk.
     if (seen.reloads++ < 3) pressed.delete('Rewind');
     await check('reload');
@@ -215,14 +208,13 @@ const PAGES = [
 
 for (const [index, { name, path, controls, record }] of PAGES.entries())
   test(`no control of ${name} discards typed work without a question`, async ({ page }) => {
-    test.setTimeout(600_000);
     const complaints = collectPageErrors(page);
     if (record) {
       await page.goto('/en/progress/');
       await page.evaluate((text) => localStorage.setItem('quorate.record /', text), record());
     }
     await page.goto(path);
-    await expect(page.locator('[data-workbench] .wb-menu')).toBeVisible({ timeout: 60_000 });
+    await expect(page.locator('[data-workbench] .wb-menu')).toBeVisible();
     const { pressed, ...counts } = await walk(page, testSeed(index));
     expect([...pressed]).toEqual(expect.arrayContaining(controls));
     expect(Math.min(...Object.values(counts)), JSON.stringify(counts)).toBeGreaterThan(0);

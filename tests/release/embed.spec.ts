@@ -42,7 +42,6 @@ test('the embedded demo plays, seeks and can be taken over without disturbing it
   nginx,
   serve,
 }) => {
-  test.slow();
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto(`${nginx}en/demo/#live-demo?live-demo=step:measure,phase:done`);
   await expect(page.locator('.demo-outage')).toBeVisible();
@@ -92,7 +91,7 @@ test('the embedded demo plays, seeks and can be taken over without disturbing it
     if (width === 360) {
       await frame.locator('.demo-play').click();
       await page.locator('input').click();
-      await expect(player).toContainText('PMX2 has a copy', { timeout: 60_000 });
+      await expect(player).toContainText('PMX2 has a copy');
       expect(await page.evaluate(() => [scrollY, document.activeElement?.tagName])).toEqual([0, 'INPUT']);
       await frame.locator('.demo-play').click();
     }

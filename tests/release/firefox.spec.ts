@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import puppeteer from 'puppeteer-core';
 import { findFirefox } from '#tools/browser/programs.ts';
+import { RETRY_AFTER_MS, WAIT_LIMIT_MS } from '#tools/browser/time-limits.ts';
 import { DECK, LAB, QUIZ } from './support/journeys.ts';
 import { test } from './support/servers.ts';
 
@@ -12,16 +13,16 @@ test('the landing page, a lab, a quiz and the deck work in Firefox', async ({ ng
     // Headless Firefox reports no mouse, and would get the terminal for touch screens.
     extraPrefsFirefox: { 'ui.primaryPointerCapabilities': 6 },
     defaultViewport: { width: 1366, height: 768 },
+    timeout: WAIT_LIMIT_MS,
   });
   const page = await browser.newPage();
+  page.setDefaultTimeout(WAIT_LIMIT_MS);
   const errors: string[] = [];
   page.on('pageerror', (error) => errors.push(String(error)));
-  const see = (selector: string) => page.waitForSelector(selector, { visible: true, timeout: 60_000 });
+  const see = (selector: string) => page.waitForSelector(selector, { visible: true });
   const click = (selector: string) => page.locator(selector).click();
   const textOf = (selector: string) =>
-    expect.poll(() => page.$$eval(selector, (all) => all.map((one) => one.textContent).join()), {
-      timeout: 60_000,
-    });
+    expect.poll(() => page.$$eval(selector, (all) => all.map((one) => one.textContent).join()));
 
   await page.goto(nginx);
   expect(await page.evaluate(() => navigator.userAgent)).toContain('Firefox/');
@@ -60,7 +61,9 @@ test('the landing page, a lab, a quiz and the deck work in Firefox', async ({ ng
   const first = await (await see('.slide[data-place=current]'))?.evaluate(({ id }) => id);
   await expect(async () => {
     await page.keyboard.press('PageDown');
-    await page.waitForSelector(`.slide[data-place=current]:not([id="${first}"])`, { timeout: 2000 });
-  }).toPass({ timeout: 30_000 });
+    await page.waitForSelector(`.slide[data-place=current]:not([id="${first}"])`, {
+      timeout: RETRY_AFTER_MS,
+    });
+  }).toPass();
   expect(errors).toEqual([]);
 });

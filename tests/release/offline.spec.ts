@@ -22,7 +22,7 @@ const cacheNames = (page: Page) => page.evaluate(() => caches.keys());
 async function save(page: Page, root: string, lang: string): Promise<void> {
   await page.goto(`${root}en/offline/`);
   await copyOf(page, lang).locator('[data-action=save]').click();
-  await expect(copyOf(page, lang)).toHaveAttribute('data-status', 'saved', { timeout: 60_000 });
+  await expect(copyOf(page, lang)).toHaveAttribute('data-status', 'saved');
 }
 
 /** The same site with a changed lesson, and with new names for all scripts and styles. */
@@ -145,9 +145,7 @@ test('a copy of the first release stays until its tabs close, and then becomes a
   site = readArchive('site');
   await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
   await expect
-    .poll(() => page.evaluate(async () => (await navigator.serviceWorker.ready).waiting?.state), {
-      timeout: 90_000,
-    })
+    .poll(() => page.evaluate(async () => (await navigator.serviceWorker.ready).waiting?.state))
     .toBe('installed');
   await page.reload();
   await expect(page.locator('h1')).toHaveText('first release');
@@ -155,7 +153,7 @@ test('a copy of the first release stays until its tabs close, and then becomes a
   await page.close();
 
   const next = await context.newPage();
-  await expect(() => next.goto(`${server.origin}/offline/`)).toPass({ timeout: 30_000 });
+  await expect(() => next.goto(`${server.origin}/offline/`)).toPass();
   for (const lang of ['de', 'en']) await expect(copyOf(next, lang)).toHaveAttribute('data-status', 'saved');
   expect((await cacheNames(next)).join()).not.toContain('workbox');
 });

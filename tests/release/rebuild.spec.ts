@@ -76,7 +76,6 @@ test('a changed simulator rule and changed texts reach dist/, which otherwise eq
   page,
   serve,
 }) => {
-  test.setTimeout(900_000);
   const packaged = readArchive('site');
   copyCheckout(packaged);
   expect(start()).toContain('up to date');

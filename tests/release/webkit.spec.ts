@@ -8,8 +8,6 @@ import { DEFAULT_SEED } from '#course/start/start.ts';
 import { type SlideLayout, slideLayout } from './support/slide-layout.ts';
 import { PAGE_DOWN, test, type WebKit } from './support/webkit.ts';
 
-test.describe.configure({ timeout: 600_000 });
-
 const CURRENT = '.slide[data-place=current]';
 const UNREVEALED = '[data-unrevealed], [data-shown] ~ .slide-stage';
 const DEMO = 'slide-12';

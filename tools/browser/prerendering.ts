@@ -1,12 +1,14 @@
 /** Drives prerendered pages. Chromium prerenders nothing while Playwright controls it, so this uses Puppeteer. */
 import puppeteer, { type Browser, type CDPSession, CDPSessionEvent } from 'puppeteer-core';
 import { CHROMIUM_FLAGS, ensureChromium } from './chromium.ts';
+import { WAIT_LIMIT_MS } from './time-limits.ts';
 
 export function launchPrerenderingBrowser(): Promise<Browser> {
   return puppeteer.launch({
     executablePath: ensureChromium('full'),
     args: CHROMIUM_FLAGS,
     defaultViewport: { width: 1366, height: 768 },
+    timeout: WAIT_LIMIT_MS,
   });
 }
 

@@ -4,9 +4,7 @@ import { choose, embedded, inLesson, key, press, type Visit, write } from './vis
 /** Start and Cancel are the same button, so the focus stays on it. */
 async function cancelAfterFirstYears(widget: Locator): Promise<void> {
   const progress = widget.getByRole('progressbar');
-  await expect
-    .poll(() => progress.evaluate(({ value }: HTMLProgressElement) => value), { timeout: 45_000 })
-    .toBeGreaterThan(0);
+  await expect.poll(() => progress.evaluate(({ value }: HTMLProgressElement) => value)).toBeGreaterThan(0);
   await expect(widget.getByRole('button', { name: 'Cancel' })).toBeFocused();
   await widget.page().keyboard.press('Enter');
   await expect(progress).toHaveCount(0);

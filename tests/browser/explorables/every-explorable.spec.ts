@@ -16,8 +16,6 @@ const LAPTOP = { width: 1366, height: 768 };
 const PHONE = { width: 320, height: 640 };
 const MAX_HEIGHT_PX = 700;
 const MIN_TEXT_PX = 10;
-/** Some results come from a simulation. */
-const PATIENT = { timeout: 45_000 };
 
 // Blocks that are still sliding when the window shrinks would stick out of it.
 test.use({ viewport: LAPTOP, reducedMotion: 'reduce' });
@@ -62,7 +60,7 @@ for (const [id, { lang, address, isEmbedded, isTall, states }] of Object.entries
     for (const [at, { by, says, isScanned }] of states.entries()) {
       if (isEmbedded) await widget.evaluate(unfold);
       for (const act of by) await act(widget);
-      await expect(widget).toContainText(says, PATIENT);
+      await expect(widget).toContainText(says);
       if (at === 0 && !isEmbedded && !isTall)
         expect(await widget.evaluate(heightToResult)).toBeLessThanOrEqual(MAX_HEIGHT_PX);
       await widget.evaluate(unfold);

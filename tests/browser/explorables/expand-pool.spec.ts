@@ -100,7 +100,7 @@ test('on a phone, the result stays in view during the choice, and a large pool f
   await expect(tool.locator('.pool-board')).toContainText('sdx');
   for (const way of await tool.locator('.pool-way').all()) {
     // The pinned result must leave room for the ways.
-    await way.click({ timeout: 15_000 });
+    await way.click();
     await expect(way).toHaveAttribute('aria-pressed', 'true');
     await expectNoSidewaysScroll(page);
     await expectStageFits(tool);

@@ -7,8 +7,6 @@ type Name = string | RegExp;
 type Role = Parameters<Page['getByRole']>[0];
 
 const FULLY_VISIBLE = { ratio: 0.99 };
-/** A long timeout, because some tasks take minutes of simulated time. */
-export const LONG_TIMEOUT = { timeout: 90_000 };
 
 export class Admin {
   readonly page: Page;
@@ -97,7 +95,7 @@ export class Admin {
 
   async closeTask(title: string): Promise<void> {
     const viewer = this.page.getByRole('dialog', { name: `Task viewer: ${title}` });
-    await expect(viewer.getByRole('log')).toContainText('TASK OK', LONG_TIMEOUT);
+    await expect(viewer.getByRole('log')).toContainText('TASK OK');
     await this.submit('Close');
   }
 }

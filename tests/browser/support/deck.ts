@@ -3,8 +3,6 @@ import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { serializeDeck } from '#presenter/custom/deck.ts';
 import { courseSlide } from '../../unit/presenter/short-deck.ts';
 
-export const PATIENT = { timeout: 30_000 };
-
 /** The page that shows the deck of `saveDeck`, below a language's root. */
 export const OWN_DECK = 'presenter/modules/?deck=own';
 
@@ -24,7 +22,7 @@ export async function saveDeck(context: BrowserContext, file: string): Promise<v
 
 export async function openDeck(page: Page, address: string): Promise<Page> {
   await page.goto(address);
-  await expect(page.locator('.stage')).toBeAttached(PATIENT);
+  await expect(page.locator('.stage')).toBeAttached();
   return page;
 }
 
@@ -37,7 +35,7 @@ export async function openBothViews(speaker: Page, address: string): Promise<Pag
 
 /** Waits until the print view is complete, and returns the ids of its slides in the printed order. */
 export async function printedIds(page: Page): Promise<string[]> {
-  await expect(page.locator('.print-bar .button')).toBeEnabled({ timeout: 60_000 });
+  await expect(page.locator('.print-bar .button')).toBeEnabled();
   return page.locator('.slide').evaluateAll((slides) =>
     slides
       .filter((slide) => slide.checkVisibility())

@@ -4,8 +4,7 @@ import type { Step } from '#course/exercise/exercise.ts';
 import type { Phase } from '#widgets/activities/demo/model.ts';
 
 export async function expectStep(page: Page, id: string, phase: Phase): Promise<void> {
-  // Allow a long timeout, because a jump simulates all the steps before its target.
-  await page.locator(`.demo[data-step="${id}"][data-phase="${phase}"]`).waitFor({ timeout: 60_000 });
+  await page.locator(`.demo[data-step="${id}"][data-phase="${phase}"]`).waitFor();
 }
 
 /** The browser enters and leaves full screen some time after the page asks for it, so poll this. */

@@ -1,5 +1,4 @@
 /** Solves a lab in the browser with the keyboard alone, without clicks or programmatic focus. */
-
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { Exercise, Question, Step } from '#course/exercise/exercise.ts';
 import type { LocalQuestion } from '#course/quiz/local-question.ts';
@@ -12,12 +11,11 @@ import type { ShellWorld } from '#shell/types.ts';
 import type { Fault } from '#simulator/hardware/types.ts';
 import { labSlug } from '#site/exercises/catalog.ts';
 import { labName, loadSetup } from '#site/exercises/index.ts';
+import { RETRY_AFTER_MS } from '#tools/browser/time-limits.ts';
 import { parseFragment, readPart } from '#widgets/ui/frame/fragment.ts';
 import { expectFewButtons } from './task-pane.ts';
 import { probe, typeOver } from './widgets.ts';
 
-/** A long timeout, because some steps take minutes of simulated time. */
-const LONG_TIMEOUT = { timeout: 60_000 };
 const REPLAY_STEP_MS = 60_000;
 
 function oneOf(texts: readonly string[]): RegExp {
@@ -39,7 +37,7 @@ export class LabDriver {
   async open(): Promise<void> {
     await this.#page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
     await this.#page.goto(`/${labSlug(this.#lab.id)}/`);
-    await expect(this.#frame.locator('.guide-steps > button')).toBeVisible(LONG_TIMEOUT);
+    await expect(this.#frame.locator('.guide-steps > button')).toBeVisible();
     await this.#reach(this.#frame.locator('.wb-time > button'));
     await this.#page.keyboard.press('Enter');
     await this.#reach(this.#frame.getByRole('combobox', { name: 'Geschwindigkeit' }));
@@ -56,7 +54,7 @@ export class LabDriver {
       if (line.kind === 'command') await this.#type(line);
     }
     if (step.questions.length > 0) await this.#answer(step, step.questions);
-    await expect(this.#frame.locator('.guide-result')).toBeInViewport(LONG_TIMEOUT);
+    await expect(this.#frame.locator('.guide-result')).toBeInViewport();
     await this.#reach(this.#frame.locator('.lab-next'));
     await this.#page.keyboard.press('Enter');
     await expectFewButtons(this.#page);
@@ -65,7 +63,7 @@ export class LabDriver {
       next > this.#lab.steps.length
         ? this.#frame.getByText('Übung abgeschlossen')
         : this.#frame.getByText(`Schritt ${next} von`);
-    await expect(isDone).toBeVisible(LONG_TIMEOUT);
+    await expect(isDone).toBeVisible();
   }
 
   /** Moves the focus to an element with Tab or Shift+Tab, depending on its position in the document. */
@@ -103,7 +101,7 @@ export class LabDriver {
   }
 
   async #untilPaused(): Promise<void> {
-    await expect(this.#frame.locator('.wb-controls')).toHaveAttribute('data-paused', 'true', LONG_TIMEOUT);
+    await expect(this.#frame.locator('.wb-controls')).toHaveAttribute('data-paused', 'true');
   }
 
   async #type({ host: on, text: line, answers = [] }: Command): Promise<void> {
@@ -112,7 +110,7 @@ export class LabDriver {
     await this.#logIn();
     await this.#enter(line);
     for (const left = new Set(answers); left.size > 0;) {
-      await expect(this.#prompt).toHaveText(oneOf([...left].map(({ to }) => to)), LONG_TIMEOUT);
+      await expect(this.#prompt).toHaveText(oneOf([...left].map(({ to }) => to)));
       const question = (await this.#prompt.textContent()) ?? '';
       for (const answer of left) {
         if (!question.includes(answer.to)) continue;
@@ -127,8 +125,8 @@ export class LabDriver {
     await expect(async () => {
       if (await this.#frame.getByText('melden Sie sich wieder an').isVisible())
         await this.#page.keyboard.press('Enter');
-      await expect(this.#prompt).toHaveText(/# *$/, { timeout: 3_000 });
-    }).toPass(LONG_TIMEOUT);
+      await expect(this.#prompt).toHaveText(/# *$/, { timeout: RETRY_AFTER_MS });
+    }).toPass();
   }
 
   async #enter(line: string): Promise<void> {
@@ -149,7 +147,7 @@ export class LabDriver {
 
   async #answer(step: Step, questions: readonly Question[]): Promise<void> {
     const form = this.#frame.locator('form.question');
-    await expect(form).toBeVisible(LONG_TIMEOUT);
+    await expect(form).toBeVisible();
     await this.#untilPaused();
     const world = await this.#world();
     for (const asked of questions) {

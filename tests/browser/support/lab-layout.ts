@@ -3,7 +3,6 @@ import { expect, type Page } from '@playwright/test';
 import { expectNothingClipped } from './layout.ts';
 import { expectFewButtons } from './task-pane.ts';
 
-const PATIENT = { timeout: 60_000 };
 export const LAPTOP = { width: 1366, height: 768 };
 const PHONE = { width: 390, height: 844 };
 const BOTH_SIZES = [PHONE, LAPTOP];
@@ -34,7 +33,7 @@ export function layoutCheck(page: Page): (state: string, sizes?: typeof BOTH_SIZ
   };
   return async (state, sizes = BOTH_SIZES) => {
     const isPaper = (await page.locator('.lab-paper').count()) > 0;
-    if (!isPaper) await expect(page.locator('.pic-part').first()).toBeAttached(PATIENT);
+    if (!isPaper) await expect(page.locator('.pic-part').first()).toBeAttached();
     for (const size of sizes) {
       const message = `${state} at ${size.width} px`;
       if (page.viewportSize().width !== size.width) await page.setViewportSize(size);
@@ -61,7 +60,7 @@ export function buildAClusterCheck(page: Page): ReturnType<typeof layoutCheck> {
   const expectLayout = layoutCheck(page);
   return async (state, sizes) => {
     await expectLayout(state, sizes);
-    await expect(page.locator('[data-picture] [data-node]').first()).toBeVisible(PATIENT);
+    await expect(page.locator('[data-picture] [data-node]').first()).toBeVisible();
     const hidden = await page
       .locator('.guide-text')
       .evaluate((text) => text.scrollHeight - text.clientHeight);

@@ -103,10 +103,8 @@ export async function expectNothingClipped(
   state: string,
   workbench = page.locator('.wb, .lab-paper'),
 ): Promise<void> {
-  let flaws = await findLayoutFlaws(workbench);
-  for (let tries = 0; tries < 5 && flaws.length > 0; tries++) {
-    await page.waitForTimeout(200);
-    flaws = await findLayoutFlaws(workbench);
-  }
-  expect.soft(flaws, state).toEqual([]);
+  await expect
+    .configure({ soft: true })
+    .poll(() => findLayoutFlaws(workbench), state)
+    .toEqual([]);
 }

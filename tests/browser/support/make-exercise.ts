@@ -1,6 +1,5 @@
 /** Helpers that operate the English exercise maker as a trainer does. */
 import { expect, type Page } from '@playwright/test';
-import { LONG_TIMEOUT } from './admin.ts';
 import { expectPictureReady } from './workbench.ts';
 
 /** The sample drill. A learner solves it by typing `solution` on `host`. */
@@ -16,7 +15,7 @@ export const DRILL = {
 export const taskPaneOf = (page: Page) => page.locator('.maker-guide');
 
 async function pressInTaskPane(page: Page, name: string): Promise<void> {
-  await taskPaneOf(page).getByRole('button', { name, exact: true }).click(LONG_TIMEOUT);
+  await taskPaneOf(page).getByRole('button', { name, exact: true }).click();
 }
 
 /** Types a command into the plain terminal and waits until it has finished. */
@@ -25,13 +24,13 @@ export async function typeCommand(page: Page, line: string): Promise<void> {
   await field.fill(line);
   await field.press('Enter');
   await expect(page.locator('.term-panel:visible')).toContainText(line);
-  await expect(page.locator('.term-prompt [aria-hidden]:visible')).toHaveText(/# *$/, LONG_TIMEOUT);
+  await expect(page.locator('.term-prompt [aria-hidden]:visible')).toHaveText(/# *$/);
 }
 
 export async function openMakeExercise(page: Page): Promise<void> {
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/en/trainer/exercise/');
-  await expect(taskPaneOf(page).getByRole('button', { name: 'Mark the start' })).toBeEnabled(LONG_TIMEOUT);
+  await expect(taskPaneOf(page).getByRole('button', { name: 'Mark the start' })).toBeEnabled();
   await expectPictureReady(page);
 }
 
@@ -43,11 +42,11 @@ export async function recordDrill(page: Page): Promise<string> {
   await pressInTaskPane(page, 'Mark the start');
   await typeCommand(page, DRILL.solution);
   await pressInTaskPane(page, 'Choose the goals');
-  await expect(taskPane.getByRole('checkbox', { name: DRILL.goal })).toBeChecked(LONG_TIMEOUT);
+  await expect(taskPane.getByRole('checkbox', { name: DRILL.goal })).toBeChecked();
   await pressInTaskPane(page, 'Write the task');
   await taskPane.getByLabel('Title', { exact: true }).fill(DRILL.title);
   await taskPane.getByLabel('Task', { exact: true }).fill(DRILL.task);
   await taskPane.getByText('Drill', { exact: true }).click();
   await pressInTaskPane(page, 'Check the exercise');
-  return taskPane.getByLabel('Link for learners').inputValue(LONG_TIMEOUT);
+  return taskPane.getByLabel('Link for learners').inputValue();
 }

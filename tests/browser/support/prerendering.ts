@@ -7,7 +7,7 @@ import type { CDPSession } from 'puppeteer-core';
 import { launchPrerenderingBrowser, onNewPage } from '#tools/browser/prerendering.ts';
 
 export const STARTED = "!!$('astro-island:not([ssr]) .wb')";
-const PATIENT = { timeout: 60_000, intervals: [200] };
+const OFTEN = { intervals: [200] };
 
 function tabOf(session: CDPSession, baseURL: string) {
   /** Evaluates code in which `$` is `querySelector`. */
@@ -20,7 +20,7 @@ function tabOf(session: CDPSession, baseURL: string) {
     if (exceptionDetails) throw new Error(result.description);
     return result.value;
   };
-  const poll = (code: string) => expect.poll(() => run(code).catch(String), PATIENT);
+  const poll = (code: string) => expect.poll(() => run(code).catch(String), OFTEN);
   return {
     run,
     poll,
@@ -70,7 +70,7 @@ export const test = base.extend({
       /** Waits until the page that was prerendered last is the one at `path`, and has started. */
       async prepared(path: string, isReady = STARTED) {
         const code = `document.prerendering && ${isReady} && location.pathname`;
-        await expect.poll(() => prerendered.at(-1)?.run(code).catch(String), PATIENT).toBe(path);
+        await expect.poll(() => prerendered.at(-1)?.run(code).catch(String), OFTEN).toBe(path);
         return prerendered.at(-1);
       },
     });

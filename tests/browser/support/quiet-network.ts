@@ -20,7 +20,7 @@ export function watchNetwork(page: Page): () => Promise<void> {
   // The requests of a page that has been left may never report their end.
   page.once('framenavigated', () => open.clear());
   const isQuiet = () => open.size === 0 && Date.now() - lastEndMs >= QUIET_MS;
-  return () => expect.poll(isQuiet, { intervals: [100], timeout: 60_000 }).toBe(true);
+  return () => expect.poll(isQuiet, { intervals: [100] }).toBe(true);
 }
 
 /** Opens a page, and waits until it has loaded, is idle and requests nothing more. */

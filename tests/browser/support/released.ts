@@ -2,10 +2,8 @@
  * Browser test helpers that open samples of links and stored data from earlier releases, and check that they
  * still work.
  */
-
 import { expect, type Page } from '@playwright/test';
 import { listedHosts, type Sample } from '../../released/samples.ts';
-import { LONG_TIMEOUT } from './admin.ts';
 import { takeOver } from './demo.ts';
 import { typeCommand } from './make-exercise.ts';
 import { waitForWidget } from './widgets.ts';
@@ -48,9 +46,9 @@ export async function openSample(page: Page, sample: Sample) {
 export async function runStatusCommands(page: Page, { asks = {} }: Sample) {
   for (const [host, line] of Object.entries(asks)) {
     // A saved demo replays all its earlier steps first, and shows the terminal's tabs only under manual control.
-    await page.locator('.wb-view, .demo:not([data-phase="loading"])').first().waitFor(LONG_TIMEOUT);
+    await page.locator('.wb-view, .demo:not([data-phase="loading"])').first().waitFor();
     if (await page.locator('.demo-take-over').isVisible()) await takeOver(page);
-    await expectPictureReady(page, LONG_TIMEOUT);
+    await expectPictureReady(page);
     await page.locator('.term-tabs').getByRole('tab', { name: host }).click();
     await typeCommand(page, line);
   }

@@ -25,12 +25,12 @@ export async function dropFiles(page: Page, files: readonly NamedText[]): Promis
     .setInputFiles(
       files.map(({ name, text }) => ({ name, mimeType: 'application/json', buffer: Buffer.from(text) })),
     );
-  await expect(page.locator('.results-files')).toHaveAttribute('data-unread', '0', { timeout: 60_000 });
+  await expect(page.locator('.results-files')).toHaveAttribute('data-unread', '0');
 }
 
 export async function waitForGrading(page: Page, rows: number): Promise<void> {
-  await expect(page.locator('.results-table tbody tr')).toHaveCount(rows, { timeout: 60_000 });
-  await expect(page.locator('.results-report')).toHaveAttribute('data-phase', 'done', { timeout: 120_000 });
+  await expect(page.locator('.results-table tbody tr')).toHaveCount(rows);
+  await expect(page.locator('.results-report')).toHaveAttribute('data-phase', 'done');
 }
 
 /** Reads the table's rows in page order, which is by name. */

@@ -1,11 +1,9 @@
 /** Helpers for the task pane of labs and custom exercises. */
 import { expect, type Page } from '@playwright/test';
 
-const LONG_TIMEOUT = { timeout: 60_000 };
-
 /** Waits for the step's result and continues to the next step. */
 export async function goToNextStep(page: Page): Promise<void> {
-  await page.locator('.lab-next').press('Enter', LONG_TIMEOUT);
+  await page.locator('.lab-next').press('Enter');
   await expect(page.locator('.guide h2')).toBeFocused();
 }
 

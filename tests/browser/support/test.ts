@@ -72,9 +72,9 @@ const IDLE_CONTEXTS_MAX = 4;
 
 export const test = base.extend<{ sharesContext: boolean; shared: SharedContext | undefined }>({
   sharesContext: [true, { option: true }],
-  shared: async ({ browser, sharesContext, actionTimeout, _combinedContextOptions: options }, use, info) => {
+  shared: async ({ browser, sharesContext, _combinedContextOptions: options }, use, info) => {
     if (!sharesContext) return use(undefined);
-    const key = JSON.stringify([actionTimeout, options]);
+    const key = JSON.stringify(options);
     const shared = idleContexts.get(key) ?? (await openSharedContext(browser, options));
     idleContexts.delete(key);
     await use(shared);

@@ -42,11 +42,8 @@ export async function changeLanguage(page: Page, name: 'Deutsch' | 'English'): P
  * Waits until the cluster picture accepts input. It is inert until the run has opened; Playwright's `click` waits for
  * that, but `press` and `focus` do not.
  */
-export async function expectPictureReady(
-  within: Page | Locator,
-  options?: { timeout: number },
-): Promise<void> {
-  await expect(within.locator('.wb-view')).toHaveJSProperty('inert', false, options);
+export async function expectPictureReady(within: Page | Locator): Promise<void> {
+  await expect(within.locator('.wb-view')).toHaveJSProperty('inert', false);
 }
 
 export async function expectPanesInViewport(

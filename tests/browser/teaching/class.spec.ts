@@ -1,7 +1,5 @@
 /** A trainer and a learner, each in a fresh profile. Only a link and files pass between them. */
-
 import { type Browser, expect, type Page } from '@playwright/test';
-import { LONG_TIMEOUT } from '../support/admin.ts';
 import { answerQuiz, compose, handIn, quizOf, share, tasksOf } from '../support/assignment.ts';
 import { DRILL, recordDrill, typeCommand } from '../support/make-exercise.ts';
 import { dropFiles, readTable, waitForGrading } from '../support/results.ts';
@@ -18,19 +16,18 @@ async function freshLearner(browser: Browser, link: string): Promise<Page> {
   return page;
 }
 
-const startTask = (page: Page, at: number) => tasksOf(page).nth(at).getByRole('link').click(LONG_TIMEOUT);
+const startTask = (page: Page, at: number) => tasksOf(page).nth(at).getByRole('link').click();
 
 async function typeOn(page: Page, host: string, line: string): Promise<void> {
-  await page.getByRole('tab', { name: host, exact: true }).click(LONG_TIMEOUT);
+  await page.getByRole('tab', { name: host, exact: true }).click();
   await typeCommand(page, line);
 }
 
 async function leaveTask(page: Page): Promise<void> {
-  await page.getByRole('link', { name: 'Continue with the assignment' }).click(LONG_TIMEOUT);
+  await page.getByRole('link', { name: 'Continue with the assignment' }).click();
 }
 
 test('a recorded drill, a lab and a quiz are assigned, handed in and graded', async ({ page, browser }) => {
-  test.setTimeout(300_000);
   await recordDrill(page);
   await page.getByRole('link', { name: 'Add to an assignment' }).click();
   await compose(page, 'Day 1', [
@@ -43,13 +40,13 @@ test('a recorded drill, a lab and a quiz are assigned, handed in and graded', as
 
   const ada = await freshLearner(browser, link);
   await startTask(ada, 0);
-  await expect(ada.getByText('This exercise is not part of the course.')).toBeVisible(LONG_TIMEOUT);
+  await expect(ada.getByText('This exercise is not part of the course.')).toBeVisible();
   await expect(ada.getByRole('link', { name: 'Back to the assignment' })).toBeVisible();
   await typeOn(ada, DRILL.host, DRILL.solution);
   await goToNextStep(ada);
   await leaveTask(ada);
   await startTask(ada, 1);
-  await ada.getByRole('button', { name: /^Help: hint/ }).click(LONG_TIMEOUT);
+  await ada.getByRole('button', { name: /^Help: hint/ }).click();
   await typeOn(ada, 'PMX2', CREATE_POOL);
   await goToNextStep(ada);
   await typeOn(ada, 'PMX2', ADD_STORAGE);
@@ -57,7 +54,7 @@ test('a recorded drill, a lab and a quiz are assigned, handed in and graded', as
   await leaveTask(ada);
   await startTask(ada, 2);
   await answerQuiz(ada, questions);
-  await expect(tasksOf(ada)).toHaveText([/Passed$/, /Passed$/, /Passed$/], LONG_TIMEOUT);
+  await expect(tasksOf(ada)).toHaveText([/Passed$/, /Passed$/, /Passed$/]);
   const complete = JSON.parse(String((await handIn(ada, 'Ada')).buffer));
   await ada.context().close();
 

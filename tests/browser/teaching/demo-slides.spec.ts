@@ -2,7 +2,7 @@
 import { expect } from '@playwright/test';
 import { loadExercise } from '#site/exercises/index.ts';
 import { expectNoViolations } from '../support/accessibility.ts';
-import { currentSlide, openBothViews, PATIENT } from '../support/deck.ts';
+import { currentSlide, openBothViews } from '../support/deck.ts';
 import {
   enterInDemo,
   expectResultOnScreen,
@@ -19,7 +19,6 @@ import { agreeToDiscard } from '../support/workbench.ts';
 test('the short talk starts at its cue, lets the speaker experiment and return, and ends with the measured result', async ({
   page: speaker,
 }) => {
-  test.slow();
   const complaints = collectPageErrors(speaker);
   const audience = await openBothViews(speaker, '/en/presenter/deck/?deck=short#slide-12');
   for (const window of [speaker, audience]) await expectStep(window, 'arm', 'ready');
@@ -43,7 +42,7 @@ test('the short talk starts at its cue, lets the speaker experiment and return, 
   await expect(screen).toContainText('what-if 42');
   await speaker.getByRole('button', { name: /^Cut power: .*(zeuge|QDevice)/ }).click();
   const survivor = audience.locator('.wb [data-node=PMX2]');
-  await expect(survivor).toHaveAttribute('data-tone', 'blocked', PATIENT);
+  await expect(survivor).toHaveAttribute('data-tone', 'blocked');
   await expect(result).toHaveCount(0);
   await speaker.keyboard.press('PageDown');
   await expect(speaker.locator('.demo .demo-notice')).toContainText('Turn on zeuge');
@@ -75,7 +74,6 @@ test('both windows show the clicked demo and the speaker’s own clicks, and onl
   page: speaker,
   context,
 }) => {
-  test.slow();
   await context.addInitScript(() => localStorage.setItem('quorate-demo-form', 'click'));
   const audience = await openBothViews(speaker, '/en/presenter/deck/?deck=talk#slide-12');
   await expectStep(speaker, 'look-around', 'ready');
@@ -83,7 +81,7 @@ test('both windows show the clicked demo and the speaker’s own clicks, and onl
   await expectStep(audience, 'join', 'ready');
   await speaker.keyboard.press('PageDown');
   await expect(audience.locator('.pve-pointer')).toBeVisible();
-  await expect(audience.getByRole('dialog')).toBeVisible(PATIENT);
+  await expect(audience.getByRole('dialog')).toBeVisible();
   await speaker.keyboard.press('F8');
   await expect(audience.getByRole('dialog')).toHaveCount(0);
 
@@ -112,7 +110,6 @@ test('in the webinar, a reload keeps the speaker’s change, and a rehearsal lea
   page: speaker,
   context,
 }) => {
-  test.slow();
   await context.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   const audience = await openBothViews(speaker, '/en/presenter/webinar/?deck=webinar#slide-12');
   await expectStep(speaker, 'two-of-two', 'ready');

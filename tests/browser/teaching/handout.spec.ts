@@ -38,8 +38,7 @@ test('the printed course has no clipped content or dead links, and ends with the
   await expect(page.locator('.demo-steps > li').filter({ visible: true })).toHaveCount(
     (await loadExercise('live-demo')).steps.length,
   );
-  // One search of the whole course can take half a minute on a busy machine.
-  await expect(page.locator(SCREEN_ONLY).filter({ visible: true })).toHaveCount(0, { timeout: 60_000 });
+  await expect(page.locator(SCREEN_ONLY).filter({ visible: true })).toHaveCount(0);
 });
 
 test('the course can be printed without solutions', async ({ page }) => {

@@ -1,9 +1,7 @@
 /** Making an exercise in the browser. */
-
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
-import { LONG_TIMEOUT } from '../support/admin.ts';
 import { DRILL, taskPaneOf, typeCommand } from '../support/make-exercise.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
 import { test } from '../support/test.ts';
@@ -15,12 +13,11 @@ test.use({ viewport: { width: 1366, height: 768 } });
 test('a run from the sandbox becomes a draft that survives a language switch, and then an exercise', async ({
   page,
 }) => {
-  test.slow();
   const complaints = collectPageErrors(page);
   const taskPane = taskPaneOf(page);
   const press = async (name: string) => {
     const button = taskPane.getByRole('button', { name, exact: true });
-    await expect(button).toBeEnabled(LONG_TIMEOUT);
+    await expect(button).toBeEnabled();
     await button.press('Enter');
   };
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
@@ -33,12 +30,12 @@ test('a run from the sandbox becomes a draft that survives a language switch, an
 
   await taskPane
     .getByLabel('The exercise starts')
-    .selectOption({ label: `before action 2: PMX1# ${DRILL.solution}` }, LONG_TIMEOUT);
+    .selectOption({ label: `before action 2: PMX1# ${DRILL.solution}` });
   await expectNoViolations(page, { within: '.maker-guide', state: 'start', bothThemes: false });
   await press('Mark the start');
   await expect(taskPane.getByRole('heading')).toBeFocused();
   await press('Choose the goals');
-  await expect(taskPane.getByRole('checkbox', { name: DRILL.goal })).toBeChecked(LONG_TIMEOUT);
+  await expect(taskPane.getByRole('checkbox', { name: DRILL.goal })).toBeChecked();
   await expectNoViolations(page, { within: '.maker-guide', state: 'goals', bothThemes: false });
   await press('Write the task');
   await taskPane.getByLabel('Title', { exact: true }).fill('<b>{x}</b>: "a"');
@@ -46,13 +43,10 @@ test('a run from the sandbox becomes a draft that survives a language switch, an
   await expectNoViolations(page, { within: '.maker-guide', state: 'texts' });
 
   await page.getByRole('link', { name: 'Deutsch' }).first().click();
-  await expect(taskPane.getByLabel('Ziel 1 in eigenen Worten')).toHaveValue(
-    '<i>Web</i> answers',
-    LONG_TIMEOUT,
-  );
+  await expect(taskPane.getByLabel('Ziel 1 in eigenen Worten')).toHaveValue('<i>Web</i> answers');
   await taskPane.getByLabel('Aufgabe', { exact: true }).fill('Reparieren Sie es.');
   await press('Übung prüfen');
-  await expect(page.locator('.maker-name')).toHaveText('<b>{x}</b>: "a"', LONG_TIMEOUT);
+  await expect(page.locator('.maker-name')).toHaveText('<b>{x}</b>: "a"');
   await expectNoViolations(page, { state: 'shared' });
   const download = page.waitForEvent('download');
   await press('Datei speichern');
@@ -71,6 +65,6 @@ test('a run from the sandbox becomes a draft that survives a language switch, an
   await expect(taskPane.getByRole('button', { name: 'Start markieren' })).toBeVisible();
 
   await page.goto(link);
-  await expect(page.locator('.guide-goals')).toContainText('<i>Web</i> answers', LONG_TIMEOUT);
+  await expect(page.locator('.guide-goals')).toContainText('<i>Web</i> answers');
   expect(complaints).toEqual([]);
 });

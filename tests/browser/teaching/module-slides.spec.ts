@@ -25,7 +25,6 @@ function clippedElements(slide: Element): string[] {
 
 // The English slides are measured in print. A custom deck shows the slides of all modules with one load.
 test('the German slides outside the webinar fit the screen', async ({ page, context }) => {
-  test.slow();
   const complaints = collectPageErrors(page);
   const ids = documentAt('/presenter/modules/')
     .querySelectorAll('.slide')

@@ -5,7 +5,7 @@ import { INTRANET_HOST } from '#tools/browser/chromium.ts';
 import { SHARED_DRILL } from '../../unit/course/exercise/shared-files.ts';
 import { MARKUP, PICTURE, SHORT_DECK } from '../../unit/presenter/short-deck.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
-import { currentSlide, OWN_DECK, openBothViews, PATIENT, saveDeck } from '../support/deck.ts';
+import { currentSlide, OWN_DECK, openBothViews, saveDeck } from '../support/deck.ts';
 import { expectStep, finishStep, shopPicture, takeOver } from '../support/demo.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
 import { test } from '../support/test.ts';
@@ -84,7 +84,6 @@ test('the builder fits a text to its slide, takes images, and is accessible on a
 });
 
 test('a run in the sandbox becomes a demo slide, which passes the pre-flight check', async ({ page }) => {
-  test.slow();
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/en/sandbox/');
   await expectPictureReady(page);
@@ -93,12 +92,12 @@ test('a run in the sandbox becomes a demo slide, which passes the pre-flight che
   await page.keyboard.press('Enter');
   await expect(terminal).toContainText('Total votes');
   await chooseInMenu(page, 'Add to my deck as a demo');
-  await page.getByLabel('Highlighted line').selectOption('Transport: knet', { timeout: 60_000 });
+  await page.getByLabel('Highlighted line').selectOption('Transport: knet');
   await expectNoViolations(page, { within: '.builder-panel', bothThemes: false });
 
   await page.locator('.builder-summary').getByRole('link', { name: 'Present' }).click();
   await button(page, 'Check your demos').click();
-  await expect(page.getByText('Every step ends as recorded.')).toBeVisible(PATIENT);
+  await expect(page.getByText('Every step ends as recorded.')).toBeVisible();
 });
 
 test('a custom deck with each kind of slide is presented with a clicker on plain http', async ({
@@ -106,7 +105,6 @@ test('a custom deck with each kind of slide is presented with a clicker on plain
   context,
   baseURL,
 }) => {
-  test.slow();
   await saveDeck(context, SHORT_DECK);
   await context.addInitScript(() => localStorage.setItem('quorate.presenter.address', 'example.org/course'));
   const requested: string[] = [];

@@ -46,7 +46,6 @@ test("the PowerPoint file has a deck's pictures, and its titles, presenter and n
   context,
   baseURL,
 }) => {
-  test.slow();
   const options = {
     site: new URL(baseURL ?? '').href,
     lang: 'en',

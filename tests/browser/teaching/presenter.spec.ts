@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import { expectNoViolations } from '../support/accessibility.ts';
-import { currentSlide, openBothViews, openDeck, PATIENT } from '../support/deck.ts';
+import { currentSlide, openBothViews, openDeck } from '../support/deck.ts';
 import { expectStep } from '../support/demo.ts';
 import { test } from '../support/test.ts';
 
@@ -86,18 +86,16 @@ test('on one screen, the talk shows its notes, clocks and help, goes full screen
 });
 
 test('with a saved offline copy, the talk works without a network', async ({ page, context }) => {
-  // Every file of the site is loaded.
-  test.slow();
   await page.goto('/en/presenter/');
   await page.locator('[data-copy=en] [data-action=save]').click();
-  await expect(page.locator('[data-copy=en][data-status=saved]')).toBeVisible({ timeout: 60_000 });
+  await expect(page.locator('[data-copy=en][data-status=saved]')).toBeVisible();
   await context.setOffline(true);
   await expect(page.evaluate(() => fetch('/not-kept'))).rejects.toThrow();
 
   await openDeck(page, `${TALK}&view=speaker#slide-12`);
   await expectStep(page, 'look-around', 'ready');
   await page.keyboard.press('PageDown');
-  await expect(currentSlide(page).locator('.term-log')).toContainText('pve-manager/', PATIENT);
+  await expect(currentSlide(page).locator('.term-log')).toContainText('pve-manager/');
 });
 
 test.describe('on a tablet', () => {

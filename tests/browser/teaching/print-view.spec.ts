@@ -37,7 +37,6 @@ test('all slides print light, unclipped and without controls, with stills of the
   page,
   baseURL,
 }) => {
-  test.slow();
   const errors = collectPageErrors(page);
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.addInitScript(() => localStorage.setItem('starlight-theme', 'dark'));

@@ -3,7 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import decodeQR from 'qr/decode.js';
 import { serializeDeck } from '#presenter/custom/deck.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
-import { currentSlide, OWN_DECK, openDeck, PATIENT, saveDeck } from '../support/deck.ts';
+import { currentSlide, OWN_DECK, openDeck, saveDeck } from '../support/deck.ts';
 import { expectStep } from '../support/demo.ts';
 import { test } from '../support/test.ts';
 
@@ -11,7 +11,7 @@ const PIXELS = 400;
 
 /** Paints the drawing that the page shows, and decodes its pixels. */
 async function scan(code: Locator): Promise<string> {
-  await expect(code).toBeVisible(PATIENT);
+  await expect(code).toBeVisible();
   const pixels = await code.evaluate(async (svg, size) => {
     const image = new Image();
     image.src = `data:image/svg+xml,${encodeURIComponent(new XMLSerializer().serializeToString(svg))}`;
@@ -41,7 +41,6 @@ async function openPhone(page: Page): Promise<Page> {
 
 for (const root of ['/', '/en/']) {
   test(`the code of each of the webinar’s questions opens that question (${root})`, async ({ page }) => {
-    test.slow();
     await openDeck(page, `${root}presenter/webinar/?view=solo`);
     const phone = await openPhone(page);
     const slide = currentSlide(page);
@@ -78,7 +77,6 @@ for (const root of ['/', '/en/']) {
   });
 
   test(`the code of an own deck’s question opens that question (${root})`, async ({ page, context }) => {
-    test.slow();
     const text = { kind: 'question', id: 'slide-own-1', key: 'M1-Q1', notes: '', seconds: 60 } as const;
     const entries = await (await page.request.get(`${root}questions/pictures.json`)).json();
     const picture = { ...text, id: 'slide-own-2', key: entries[0].example };

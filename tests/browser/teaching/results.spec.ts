@@ -46,7 +46,6 @@ const handIn = (file: string, name: string, work: Record<string, TaskWork>, assi
 const stored = (page: Page) => page.evaluate(() => ({ ...localStorage }));
 
 test('hand-ins are graded, opened and exported, and nothing is stored', async ({ page }) => {
-  test.slow();
   const complaints = collectPageErrors(page);
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/en/trainer/results/');
@@ -91,7 +90,7 @@ test('hand-ins are graded, opened and exported, and nothing is stored', async ({
   await expectNoViolations(page, { state: 'details' });
   await open.press('Enter');
   const bench = page.locator('.wb-dialog');
-  await expect(bench.locator('.term-panel')).toContainText('Activity blocked', { timeout: 60_000 });
+  await expect(bench.locator('.term-panel')).toContainText('Activity blocked');
   await expectPictureReady(bench);
   await bench.locator('.term-entry input').fill('echo trainer-$((6*7))');
   await page.keyboard.press('Enter');

@@ -1,5 +1,4 @@
 /** Opens a shared exercise from a file and from a link. */
-
 import { expect } from '@playwright/test';
 import { packFile } from '#course/files/packed.ts';
 import { SHARED_DRILL, SHARED_PAPER_LAB } from '../../unit/course/exercise/shared-files.ts';
@@ -9,10 +8,7 @@ import { goToNextStep } from '../support/task-pane.ts';
 import { test } from '../support/test.ts';
 import { changeLanguage } from '../support/workbench.ts';
 
-const PATIENT = { timeout: 60_000 };
-
 test('a shared drill is opened, solved by keyboard and saved', async ({ page }) => {
-  test.slow();
   const complaints = collectPageErrors(page);
   const press = (name: string) => page.getByRole('button', { name, exact: true }).press('Enter');
   const choose = (text: string) =>
@@ -27,7 +23,7 @@ test('a shared drill is opened, solved by keyboard and saved', async ({ page }) 
 
   await choose(SHARED_DRILL);
   const task = page.locator('.guide-task > p');
-  await expect(task).toContainText('<img src=', PATIENT);
+  await expect(task).toContainText('<img src=');
   await expect(task).toHaveAttribute('lang', 'en');
   await expect(page.locator('.played-note')).toContainText('nicht Teil des Kurses');
   await expect(page.locator('[data-picture]')).toHaveCount(0);
@@ -36,11 +32,11 @@ test('a shared drill is opened, solved by keyboard and saved', async ({ page }) 
   await page.locator('.room li', { hasText: 'PMX2' }).getByRole('button').first().press('Enter');
   await press('Einschalten');
   await goToNextStep(page);
-  await expect(page.locator('.played-harms')).toContainText('Bestanden', PATIENT);
+  await expect(page.locator('.played-harms')).toContainText('Bestanden');
   await expect(page.locator('.guide h2')).not.toHaveAttribute('lang');
 
   await changeLanguage(page, 'English');
-  await expect(page.getByRole('link', { name: 'Open another exercise' })).toBeVisible(PATIENT);
+  await expect(page.getByRole('link', { name: 'Open another exercise' })).toBeVisible();
 
   await page.goto(`/en/exercise/#?exercise=file:${packFile(SHARED_PAPER_LAB)}`);
   await page.locator('.lab-paper').getByRole('textbox').fill('3');

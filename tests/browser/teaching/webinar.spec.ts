@@ -2,7 +2,7 @@ import { expect, type Page } from '@playwright/test';
 import { WEBINAR_SLIDES } from '#presenter/slides.ts';
 import { slideLayout } from '../../release/support/slide-layout.ts';
 import { expectNoViolations } from '../support/accessibility.ts';
-import { currentSlide, openBothViews, openDeck, PATIENT } from '../support/deck.ts';
+import { currentSlide, openBothViews, openDeck } from '../support/deck.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
 import { ORIGINAL_POINTS, pointsIn, TALK_POINTS } from '../support/talk-points.ts';
 import { test } from '../support/test.ts';
@@ -16,7 +16,6 @@ const SCANNED = ['1', '3', 'part-cluster', '5', 'question-nines', '6', '9', '13'
 test('the webinar makes the points of the talk, and every slide and reveal is unclipped, legible and accessible', async ({
   page,
 }) => {
-  test.slow();
   const complaints = collectPageErrors(page);
   const slide = currentSlide(page);
   const sheet = slide.locator('.slide-sheet');
@@ -25,7 +24,7 @@ test('the webinar makes the points of the talk, and every slide and reveal is un
   await openDeck(page, '/presenter/deck/?deck=webinar');
   for (const [index, id] of WEBINAR_SLIDES.entries()) {
     await expect(slide).toHaveId(id);
-    await expect(slide.locator('astro-island[ssr]')).toHaveCount(0, PATIENT);
+    await expect(slide.locator('astro-island[ssr]')).toHaveCount(0);
     const { title, text, reveals } = await slide.evaluate((shown) => ({
       title: shown.dataset.title,
       text: shown.querySelector<HTMLElement>('.slide-sheet').innerText,
@@ -92,7 +91,7 @@ test('the clicker plays a figure in both windows, and Back, a reload and reduced
   await speaker.keyboard.press('PageDown');
   for (const window of [speaker, audience]) await expect(motionIn(window)).toContainText('has 2 of 2');
   for (const window of [speaker, audience]) await window.evaluate('Date.now = () => +new Date(); 0');
-  for (const window of [speaker, audience]) await expect(motionIn(window)).toHaveCount(0, PATIENT);
+  for (const window of [speaker, audience]) await expect(motionIn(window)).toHaveCount(0);
   await expectCaption(/^Quorum/);
   for (const window of [audience, speaker]) {
     await Promise.all([quorumFiguresLoaded(window), window.reload()]);
@@ -122,13 +121,13 @@ test('the clicker steps through a widget in both windows, after a reload and bac
   const press = async (key: string, step: number) => {
     await speaker.keyboard.press(key);
     for (const window of [speaker, audience])
-      await expect(currentSlide(window).locator('[aria-current=step]')).toHaveText(String(step), PATIENT);
+      await expect(currentSlide(window).locator('[aria-current=step]')).toHaveText(String(step));
   };
-  await expect(currentSlide(speaker).locator('astro-island[ssr]')).toHaveCount(0, PATIENT);
+  await expect(currentSlide(speaker).locator('astro-island[ssr]')).toHaveCount(0);
   for (const step of [2, 3]) await press('PageDown', step);
   for (const window of [audience, speaker]) {
     await window.reload();
-    await expect(currentSlide(window).locator('[aria-current=step]')).toHaveText('3', PATIENT);
+    await expect(currentSlide(window).locator('[aria-current=step]')).toHaveText('3');
     await expect(window.locator('.stage')).toBeAttached();
   }
   for (const step of [4, 5]) await press('ArrowRight', step);
@@ -154,8 +153,8 @@ test('a question is copied for a poll, played in both windows, and answered on a
   await speaker.keyboard.press('PageDown');
   await expect(covers).toHaveCount(0);
   for (const window of [speaker, audience]) {
-    await expect(currentSlide(window).locator('[data-right]')).toHaveText('A Only PMX1', PATIENT);
-    await expect(currentSlide(window).getByText('That makes two of three votes')).toBeVisible(PATIENT);
+    await expect(currentSlide(window).locator('[data-right]')).toHaveText('A Only PMX1');
+    await expect(currentSlide(window).getByText('That makes two of three votes')).toBeVisible();
   }
 
   const phone = await context.newPage();

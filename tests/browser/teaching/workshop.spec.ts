@@ -36,7 +36,7 @@ test('a trainer prints the workshop with and without solutions', async ({ page, 
   await page.emulateMedia({ media: 'screen' });
   await page.locator('a[href*="preset:workshop"]').click();
   const tasks = page.locator('.composer-draft ol > li');
-  await expect(tasks).toHaveCount(sheets.length + 1, { timeout: 30_000 });
+  await expect(tasks).toHaveCount(sheets.length + 1);
   for (const { title, task } of sheets) await expect(tasks.nth(task - 1)).toContainText(title);
 });
 
@@ -47,7 +47,7 @@ test('the timetable opens the workshop deck, whose reveals match the notes, with
   const address = await page.getByRole('link', { name: 'QDevice und Fencing' }).getAttribute('href');
   await page.goto(address.replace('solo', 'speaker'));
   const current = page.locator('.slide[data-place="current"]');
-  await expect(page.locator('.stage-bar')).toBeVisible({ timeout: 30_000 });
+  await expect(page.locator('.stage-bar')).toBeVisible();
   await expect(current).toHaveId('slide-11');
   for (let skipped = 0; skipped < 2; skipped++) await page.keyboard.press('Shift+ArrowRight');
   for (const preset of ['split', 'isolated', 'deviceOff', 'twoOff']) {

@@ -1,5 +1,6 @@
 /** Short journeys that every way of hosting must support. Each starts on its page, and none depends on the language. */
 import { expect, type Frame, type Page } from '@playwright/test';
+import { RETRY_AFTER_MS } from '#tools/browser/time-limits.ts';
 
 type View = Page | Frame;
 
@@ -78,6 +79,6 @@ export async function turnSlide(view: View): Promise<void> {
   const first = await current.getAttribute('id');
   await expect(async () => {
     await keyboardOf(view).press('PageDown');
-    await expect(current).not.toHaveAttribute('id', first ?? '', { timeout: 2000 });
-  }).toPass({ timeout: 30_000 });
+    await expect(current).not.toHaveAttribute('id', first ?? '', { timeout: RETRY_AFTER_MS });
+  }).toPass();
 }

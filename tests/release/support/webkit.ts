@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { expect } from '@playwright/test';
 import { FONTS_ENV } from '#tools/browser/chromium.ts';
 import { findWebKit } from '#tools/browser/programs.ts';
+import { RETRY_AFTER_MS, WAIT_LIMIT_MS } from '#tools/browser/time-limits.ts';
 import { test as base, waitForServer } from './servers.ts';
 
 /** WebDriver's key code for Page Down. */
@@ -17,7 +18,7 @@ async function send(url: string, method: string, body?: object) {
   const response = await fetch(url, {
     method,
     body: body && JSON.stringify(body),
-    signal: AbortSignal.timeout(120_000),
+    signal: AbortSignal.timeout(WAIT_LIMIT_MS),
   });
   const { value } = await response.json();
   if (!response.ok) throw new Error(`WebDriver: ${value.error}: ${value.message}`);
@@ -49,12 +50,12 @@ export class WebKit {
   /** Returns a polling assertion on the joined text of all matching elements. */
   expectText(selector: string) {
     const read = (all: string) => [...document.querySelectorAll(all)].map((one) => one.textContent).join();
-    return expect.poll(() => this.evaluate(read, selector), { message: selector, timeout: 120_000 });
+    return expect.poll(() => this.evaluate(read, selector), { message: selector });
   }
 
   async waitFor(selector: string): Promise<void> {
     const exists = () => this.evaluate((wanted) => document.querySelector(wanted) !== null, selector);
-    await expect.poll(exists, { message: selector, intervals: [50], timeout: 120_000 }).toBe(true);
+    await expect.poll(exists, { message: selector, intervals: [50] }).toBe(true);
   }
 
   async click(selector: string): Promise<void> {
@@ -74,8 +75,8 @@ export class WebKit {
     await expect(async () => {
       const toolbar = await this.evaluate(() => outerHeight - innerHeight);
       await this.#post('/window/rect', { width, height: height + toolbar });
-      await expect.poll(inner, { intervals: [50], timeout: 3000 }).toEqual([width, height]);
-    }).toPass({ timeout: 60_000 });
+      await expect.poll(inner, { intervals: [50], timeout: RETRY_AFTER_MS }).toEqual([width, height]);
+    }).toPass();
   }
 
   async screenshot(): Promise<Buffer> {
@@ -137,7 +138,7 @@ export const test = base.extend<{ webkit: WebKit; defer: (cleanup: Cleanup) => v
     defer(() => stop(driver));
     const origin = `http://127.0.0.1:${port}`;
     await waitForServer(`${origin}/status`);
-    const capabilities = { alwaysMatch: { timeouts: { script: 120_000 } } };
+    const capabilities = { alwaysMatch: { timeouts: { script: WAIT_LIMIT_MS } } };
     const { sessionId } = await send(`${origin}/session`, 'POST', { capabilities });
 
     const webkit = new WebKit(`${origin}/session/${sessionId}`);
