@@ -180,7 +180,7 @@ export const MERMAID_CONFIG: MermaidConfig = {
   },
   flowchart: {
     minNodeWidth: 28,
-    nodeSpacing: 24,
+    nodeSpacing: 20,
     rankSpacing: 36,
     padding: 9,
     curve: 'basis',
