@@ -110,7 +110,7 @@ export function checkWith<Shape extends z.core.$ZodShape>(
 ): z.ZodMiniType<z.infer<z.ZodMiniObject<Shape>> & WrittenCheck> {
   const schema: z.ZodMiniType = fields({ ...shape, ...CHECK_FIELDS }, 'check').check(
     z.refine((value) => Object.keys(value).filter((key) => Object.hasOwn(CHECK_FIELDS, key)).length === 1, {
-      message: 'Expected exactly one check. Combine several with all or any.',
+      error: 'Expected exactly one check. Combine several with all or any.',
       when: ({ issues }) => issues.length === 0,
     }),
   );

@@ -5,8 +5,8 @@ export function baseLinksPlugin(base: string) {
   const withBase = (url: string) => url.replace(/^\/(?!\/)/, base);
   return defineMdastPlugin({
     name: 'base-links',
-    link: (node, context) => context.setProperty(node, 'url', withBase(node.url)),
-    image: (node, context) => context.setProperty(node, 'url', withBase(node.url)),
-    definition: (node, context) => context.setProperty(node, 'url', withBase(node.url)),
+    link: (node, context) => context.setField(node, 'url', withBase(node.url)),
+    image: (node, context) => context.setField(node, 'url', withBase(node.url)),
+    definition: (node, context) => context.setField(node, 'url', withBase(node.url)),
   });
 }

@@ -22,12 +22,15 @@ export const katexPlugin = defineMdastPlugin({
   name: 'katex',
   math(node, context) {
     const formula = `<div class="formula" data-pagefind-ignore tabindex="0" role="group">${render(node.value, true)}</div>`;
-    context.replaceNode(node, { rawHtml: formula });
+    context.replaceNode(node, { raw: formula, mdxExpressions: false });
   },
   inlineMath(node, context) {
     const formula = `<span data-pagefind-ignore>${render(node.value, false)}</span>`;
     // Raw HTML becomes a paragraph of its own in Markdown; an HTML node does not exist in MDX.
     const isMdx = context.sourceFormat === 'mdx';
-    context.replaceNode(node, isMdx ? { rawHtml: formula } : { type: 'html', value: formula });
+    context.replaceNode(
+      node,
+      isMdx ? { raw: formula, mdxExpressions: false } : { type: 'html', value: formula },
+    );
   },
 });

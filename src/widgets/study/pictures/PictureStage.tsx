@@ -1,5 +1,5 @@
 /** Renders a quiz question's SVG with its tap targets, and plays its animation (the "event") once it is answered. */
-import type { ComponentChildren, JSX, RefObject } from 'preact';
+import type { ComponentChildren, CSSProperties, JSX, RefObject } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { PictureQuestion } from '#course/quiz/local-question.ts';
 import type { Target } from '#course/quiz/pictures/family.ts';
@@ -51,7 +51,7 @@ export function PictureStage({ question, event, chosen = [], children }: Props):
     time,
     chosen,
   });
-  const styleOf = (box: Box): JSX.CSSProperties => ({
+  const styleOf = (box: Box): CSSProperties => ({
     left: `${(100 * box.x) / DRAWING_WIDTH}%`,
     top: `${(100 * box.y) / height}%`,
     width: `${(100 * box.width) / DRAWING_WIDTH}%`,

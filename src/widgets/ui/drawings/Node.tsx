@@ -1,6 +1,6 @@
 /** Components that draw a cluster node, a guest, a power button and a QDevice. The calling widget positions them. */
 import { Power } from 'lucide-preact';
-import type { ComponentChildren, JSX } from 'preact';
+import type { ComponentChildren, CSSProperties, JSX } from 'preact';
 import './node.css';
 import { StatusIcon, type Tone } from './StatusIcon.tsx';
 
@@ -11,7 +11,7 @@ interface PartProps {
   readonly tone?: Tone | undefined;
   readonly isOff?: boolean | undefined;
   readonly class?: string;
-  readonly style?: JSX.CSSProperties;
+  readonly style?: CSSProperties;
   readonly children: ComponentChildren;
 }
 

@@ -2,7 +2,7 @@
  * Renders Lucide icons with fewer components, elements and attributes than Lucide does, because a page has about a
  * hundred.
  */
-import type { IconNode, LucideIcon } from 'lucide-preact';
+import type { LucideIcon, LucideIconNode } from 'lucide-preact';
 import { h, type VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { memoize } from '#simulator/kernel/memoize.ts';
@@ -12,8 +12,8 @@ import type { Mark } from './marks.ts';
  * Extracts an icon's SVG elements and joins its paths into one. The Lucide component is called directly, since it
  * only passes this data on as props.
  */
-export const elementsOf = memoize((shape: LucideIcon): IconNode => {
-  const { node } = (shape({}) as VNode<{ icon: { node: IconNode } }>).props.icon;
+export const elementsOf = memoize((shape: LucideIcon): LucideIconNode[] => {
+  const { node } = (shape({}) as VNode<{ icon: { node: LucideIconNode[] } }>).props.icon;
   // Move to the origin before each path, because a path may begin with a relative move.
   const d = node.map(([tag, attributes]) => (tag === 'path' ? `M0 0${attributes.d}` : '')).join('');
   return [['path', { d }], ...node.filter(([tag]) => tag !== 'path')];

@@ -1,5 +1,5 @@
 /** The choices of "Expand a ZFS pool": a card for each expansion option, and the buttons under "What about …". */
-import type { JSX } from 'preact';
+import type { JSX, TargetedMouseEvent } from 'preact';
 import { gainOf } from '#course/models/expand-pool/change.ts';
 import { sizesAround } from '#course/models/expand-pool/disk-sizes.ts';
 import { withSetup } from '#course/models/expand-pool/game.ts';
@@ -35,7 +35,7 @@ function titleOf({ lang, view }: Tool, { kind, vdev, incoming }: ExpansionOption
 /** On a phone, the pinned result can grow over the button or the removal's fields, which must then come out from under it. */
 const toggle =
   (tool: Tool, kind: Question) =>
-  ({ currentTarget }: JSX.TargetedMouseEvent<HTMLElement>): void => {
+  ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void => {
     tool.ask(tool.linked.settings.question === kind ? undefined : kind);
     const target =
       kind === 'remove' ? currentTarget.closest('.pool-choices')?.firstElementChild : currentTarget;

@@ -3,7 +3,7 @@
  * buttons.
  */
 import { LogOut, Plus } from 'lucide-preact';
-import type { ComponentProps, JSX } from 'preact';
+import type { ComponentProps, JSX, TargetedKeyboardEvent } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Scale } from '#course/models/pool-setup/blocks.ts';
 import { isAuxiliary, purposeOf } from '#course/models/pool-setup/purpose.ts';
@@ -35,7 +35,7 @@ const ARROW_STEPS: Readonly<Record<string, number>> = {
   ArrowUp: -1,
 };
 
-function moveFocus(event: JSX.TargetedKeyboardEvent<HTMLElement>): void {
+function moveFocus(event: TargetedKeyboardEvent<HTMLElement>): void {
   const step = ARROW_STEPS[event.key];
   if (!step || event.altKey) return;
   event.preventDefault();

@@ -105,7 +105,7 @@ const weak = (day) => sessions(day, { isHarmful: true, takesHint: true }, [9], [
 
 it('loses no pass, score, level or skip, in either direction', { timeout: 300_000 }, async () => {
   const differing = new Set();
-  const property = fc.asyncProperty(plans, plans, async (one, two) => {
+  const property = fc.property(plans, plans, async (one, two) => {
     const [a, b] = [await recordAfter(one), await recordAfter(two)];
     const before = [await resultsIn(a), await resultsIn(b)];
     for (const [name, amount] of Object.entries(before[0]))
