@@ -18,7 +18,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [unit, browser 1/2, browser 2/2, release]
+        part: [unit, release]
     runs-on: ubuntu-latest
     # .ci/run installs Debian's packages as root.
     container:
@@ -26,13 +26,56 @@ jobs:
       options: --init --ipc=host
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run ${{ matrix.part }}
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}
         with:
           name: test-times-${{ strategy.job-index }}
+          path: build/test-times/
+
+  build:
+    runs-on: ubuntu-latest
+    container: node:26-bookworm
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/run build
+      - uses: actions/upload-artifact@v7
+        with:
+          name: site
+          # Without the stamp, or with a file missing from dist/, the browser tests would build the site again.
+          path: |
+            dist/
+            build/dist.stamp
+          include-hidden-files: true
+          retention-days: 7
+
+  browser:
+    name: ${{ matrix.part }}
+    needs: build
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [browser 1/2, browser 2/2]
+    runs-on: ubuntu-latest
+    container:
+      image: node:26-bookworm
+      options: --init --ipc=host
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/download-artifact@v8
+        with:
+          name: site
+      - run: .ci/run ${{ matrix.part }}
+      - uses: actions/upload-artifact@v7
+        if: ${{ !cancelled() }}
+        with:
+          name: test-times-browser-${{ strategy.job-index }}
           path: build/test-times/
 
   audit:
@@ -40,6 +83,6 @@ jobs:
     container: node:26-bookworm
     timeout-minutes: 5
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       # The site's libraries are bundled, so they are development dependencies too.
       - run: npm audit --include dev --audit-level high

@@ -1,8 +1,9 @@
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
+import { beginBuild, isBuildCurrent } from '#tools/build/build-stamp.ts';
 import { runStages } from '#tools/test/steps.ts';
 import { SUITES } from '#tools/test/suites.ts';
 import { reportTimes } from '#tools/test/times.ts';
@@ -81,19 +82,36 @@ describe.skipIf(process.platform === 'win32')('.ci/run', () => {
     expect(run()).toMatchObject({ status: 0, commands: [INSTALL, 'npm test -- all'] });
   });
 
+  const { jobs } = parse(readFileSync('.github/workflows/ci.yml', 'utf8'));
+
   it('runs each part of the CI workflow, which covers all parts', () => {
-    const parts: string[] = parse(readFileSync('.github/workflows/ci.yml', 'utf8')).jobs.test.strategy.matrix
-      .part;
+    const parts: string[] = [jobs.test, jobs.browser].flatMap((job) => job.strategy.matrix.part);
     const shards = parts.filter((part) => part.startsWith('browser'));
     expect(shards).not.toEqual([]);
     expect(parts).toEqual([
       'unit',
-      ...shards.map((_, at) => `browser ${at + 1}/${shards.length}`),
       'release',
+      ...shards.map((_, at) => `browser ${at + 1}/${shards.length}`),
     ]);
     for (const part of parts)
       for (const args of [[part], part.split(' ')])
         expect(run(...args)).toMatchObject({ status: 0, commands: [INSTALL, `npm test -- ${part}`] });
+  });
+
+  it('builds the site once, and hands the browser shards all that they need to reuse it', () => {
+    expect(jobs.build.steps).toContainEqual({ run: '.ci/run build' });
+    expect(run('build')).toMatchObject({ status: 0, commands: [INSTALL, 'npm run build'] });
+    const inputsOf = (job, action) => job.steps.find(({ uses }) => uses?.includes(action)).with;
+    const { name, path } = inputsOf(jobs.build, 'upload-artifact');
+    expect(jobs.browser.needs).toBe('build');
+    expect(inputsOf(jobs.browser, 'download-artifact')).toEqual({ name });
+
+    const builder = tempProject({ 'src/a.ts': 'source', 'dist/index.html': 'page' }).root;
+    const shard = tempProject({ 'src/a.ts': 'source' }).root;
+    beginBuild(builder, {})();
+    for (const file of path.trim().split('\n'))
+      cpSync(`${builder}/${file}`, `${shard}/${file}`, { recursive: true });
+    expect(isBuildCurrent(shard, {})).toBe(true);
   });
 
   it.each(['units', 'browser 3/2', 'browser 0/2', 'browser 1', 'unit release'])(
