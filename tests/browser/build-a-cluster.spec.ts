@@ -3,6 +3,7 @@ import { expect } from '@playwright/test';
 import { expectNoViolations } from './support/accessibility.ts';
 import { Admin } from './support/admin.ts';
 import { recordAnnouncements } from './support/announcements.ts';
+import { button } from './support/buttons.ts';
 import { keyboard, mouse } from './support/input-device.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { goToNextStep } from './support/task-pane.ts';
@@ -13,9 +14,6 @@ const DATACENTER = /^Datacenter/;
 const VM = /^100 \(web\)/;
 
 test.use({ viewport: { width: 1366, height: 768 } });
-
-const button = ({ page }: Admin, name: string) =>
-  page.locator('.lab').getByRole('button', { name, exact: true });
 
 async function goOnTo({ page }: Admin, title: string) {
   await goToNextStep(page);
@@ -31,7 +29,7 @@ async function answer({ page, input }: Admin, option: RegExp) {
 
 async function createCluster(admin: Admin) {
   await admin.open(DATACENTER, 'Cluster');
-  await admin.press('Cluster Information', 'Create Cluster');
+  await admin.pressInToolbar('Cluster Information', 'Create Cluster');
   await admin.fill('Cluster Name', 'demo');
   await admin.submit('Create');
   await admin.closeTask('Create Cluster');
@@ -39,12 +37,12 @@ async function createCluster(admin: Admin) {
 
 async function joinCluster(admin: Admin) {
   await goOnTo(admin, 'Add the second node');
-  await admin.press('Cluster Information', 'Join Information');
+  await admin.pressInToolbar('Cluster Information', 'Join Information');
   await admin.submit('Copy Information');
   await admin.submit('Close');
-  await admin.input.press(button(admin, 'Open the web interface of PMX2'));
+  await admin.input.press(button(admin.page.locator('.lab'), 'Open the web interface of PMX2'));
   await admin.open(DATACENTER, 'Cluster');
-  await admin.press('Cluster Information', 'Join Cluster');
+  await admin.pressInToolbar('Cluster Information', 'Join Cluster');
   await admin.input.enter(admin.field('textbox', 'Information'));
   await admin.page.keyboard.press('ControlOrMeta+v');
   await admin.fill('Password', 'proxmox');
@@ -56,9 +54,7 @@ async function joinCluster(admin: Admin) {
 
 async function startVm(admin: Admin) {
   await admin.input.press(admin.tree.getByRole('treeitem', { name: VM }));
-  await admin.input.press(
-    admin.page.getByRole('toolbar').getByRole('button', { name: 'Start', exact: true }),
-  );
+  await admin.input.press(button(admin.page.getByRole('toolbar'), 'Start'));
 }
 
 async function loseQuorum(admin: Admin) {
@@ -67,7 +63,7 @@ async function loseQuorum(admin: Admin) {
   await admin.input.press(admin.page.locator('.guide [type=submit]'));
   await expect(admin.page.locator('.lab input:invalid').first()).toBeFocused();
   await answer(admin, /loses quorum/);
-  await admin.input.press(button(admin, 'Cut power to PMX2'));
+  await admin.input.press(button(admin.page.locator('.lab'), 'Cut power to PMX2'));
   await expect(admin.page.getByText('Predicted correctly')).toBeInViewport();
   await goOnTo(admin, 'Try to start the VM');
   await startVm(admin);

@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test';
 import { Admin } from './support/admin.ts';
+import { button } from './support/buttons.ts';
 import { keyboard } from './support/input-device.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
@@ -17,7 +18,7 @@ async function openWebInterface(admin: Admin) {
 }
 
 async function createVm(admin: Admin) {
-  await admin.press('Header', 'Create VM');
+  await admin.pressInToolbar('Header', 'Create VM');
   await admin.choose('Node', 'PMX1');
   await admin.fill('Name', 'web1');
   await admin.submit('Next');
@@ -35,7 +36,7 @@ async function createVm(admin: Admin) {
 
 async function replicate(admin: Admin) {
   await admin.open(VM, 'Replication');
-  await admin.press('Replication', 'Add');
+  await admin.pressInToolbar('Replication', 'Add');
   await admin.fill('Schedule', '*/5');
   await admin.submit('Create');
   await admin.input.choose(admin.page.getByRole('combobox', { name: 'Speed' }), '60×');
@@ -45,7 +46,7 @@ async function replicate(admin: Admin) {
 
 async function addToHa(admin: Admin) {
   await admin.open(DATACENTER, 'HA');
-  await admin.press('Resources', 'Add');
+  await admin.pressInToolbar('Resources', 'Add');
   await admin.choose('VM', '102 (web1)');
   await admin.submit('Add');
   await admin.expectCommand('PMX1# ha-manager add vm:102 --state started');
@@ -53,7 +54,7 @@ async function addToHa(admin: Admin) {
   await admin.input.press(admin.row('Resources', /^vm:102 /));
   await admin.scan('grids with a selected row');
   await admin.open(DATACENTER, 'Affinity Rules');
-  await admin.press('HA Node Affinity Rules', 'Add');
+  await admin.pressInToolbar('HA Node Affinity Rules', 'Add');
   await admin.input.press(admin.field('button', /^HA Resources/));
   await admin.tick('102 (web1)');
   await admin.scanDialog();
@@ -74,7 +75,7 @@ async function watchFailover(admin: Admin) {
   await expect(tree.getByRole('treeitem', { name: 'PMX1 Offline' })).toBeVisible();
   const start = admin.row('Tasks', /PMX2 root@pam VM 102 - Start OK/);
   await expect(start).toBeVisible();
-  await input.press(page.getByRole('button', { name: 'Pause', exact: true }));
+  await input.press(button(page, 'Pause'));
   await expect(start).toBeInViewport();
   await expect(tree).toHaveText(/PMX1 Offline.*PMX2 Online.*102 \(web1\) Running/);
   await admin.scan('after the failover');

@@ -1,6 +1,7 @@
 /** The frame of the web interface: tree, menus, tasks and layout, in the workbench and on its own in a lesson. */
 import { expect, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { button } from './support/buttons.ts';
 import { test } from './support/test.ts';
 import { tabTo } from './support/widgets.ts';
 
@@ -24,7 +25,7 @@ async function openSandbox(page: Page, root = '/en/'): Promise<void> {
 /** Types into the Shell page of PMX1, and leaves it open. */
 async function typeInShell(page: Page, line: string): Promise<void> {
   await control(page, 'tree:node/PMX1').click();
-  await page.getByRole('button', { name: 'Shell', exact: true }).click();
+  await button(page, 'Shell').click();
   const field = page.locator('.pve .term-entry input');
   await field.fill(line);
   await field.press('Enter');

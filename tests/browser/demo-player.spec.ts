@@ -3,6 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { RETRY_AFTER_MS } from '#tools/browser/time-limits.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import {
+  demoButton,
   enterInDemo,
   expectStep,
   finishStep,
@@ -21,8 +22,6 @@ test.beforeEach(({ context }) =>
 );
 
 const opening = (page: Page) => page.locator('.demo-opening button');
-const button = (page: Page, name: string) =>
-  page.locator('#live-demo').getByRole('button', { name, exact: true });
 
 /** The elapsed and the total time, in seconds. */
 async function readTimes(page: Page): Promise<number[]> {
@@ -49,9 +48,9 @@ test('the running shop is there before any script has loaded, and Play pulls its
   await expectNoSidewaysScroll(page);
   await expect(opening(page)).toBeInViewport({ ratio: 1 });
   await opening(page).press('Enter');
-  await expect(button(page, 'Pause')).toBeFocused();
+  await expect(demoButton(page, 'Pause')).toBeFocused();
   await expect(shopPicture(page)).toHaveAccessibleName(/^PMX1, No power, Shop is closed/);
-  await expect(button(page, 'Full screen')).toBeInViewport({ ratio: 1 });
+  await expect(demoButton(page, 'Full screen')).toBeInViewport({ ratio: 1 });
 });
 
 test('a seek lands where it is dropped, and the demo plays on from there', async ({ page }) => {
@@ -66,7 +65,7 @@ test('a seek lands where it is dropped, and the demo plays on from there', async
   }
   await expectStep(page, 'recovery', 'running');
   const [from] = await readTimes(page);
-  await button(page, 'Play').click();
+  await demoButton(page, 'Play').click();
   await expect.poll(async () => (await readTimes(page))[0]).toBeGreaterThan(from);
 });
 
@@ -126,8 +125,8 @@ test('a reload keeps changes that the script has continued with, until a jump di
   await page.goto('/en/live-demo/failure/#live-demo?live-demo=step:plug');
   await expectStep(page, 'plug', 'ready');
   await enterInDemo(page, 'echo kept-$((6 * 7)) > /etc/pve/note');
-  await button(page, 'Keep my changes').click();
-  await button(page, 'Run step').focus();
+  await demoButton(page, 'Keep my changes').click();
+  await demoButton(page, 'Run step').focus();
   await finishStep(page, 'Enter');
   await expectStep(page, 'plug', 'done');
   await page.reload();
@@ -155,18 +154,18 @@ test('on a phone, the player asks before it discards changes', async ({ page }) 
     }),
   );
   expect(Math.min(...margins)).toBeGreaterThanOrEqual(3);
-  await button(page, 'Cut power: QDevice zeuge').click();
+  await demoButton(page, 'Cut power: QDevice zeuge').click();
   await expectNoSidewaysScroll(page);
-  await button(page, 'Return to demo').click();
+  await demoButton(page, 'Return to demo').click();
   await expect(page.getByRole('dialog', { name: 'Discard your changes?' })).toBeInViewport({ ratio: 1 });
   await expectNoViolations(page);
   await agreeToDiscard(page);
   await expectStep(page, 'plug', 'ready');
   await enterInDemo(page, 'echo kept-$((6 * 7)) > /etc/pve/note');
-  await button(page, 'Keep my changes').click();
+  await demoButton(page, 'Keep my changes').click();
   await page.locator('.seek-step[data-id="recovery"]').click();
   await page.getByRole('button', { name: 'Cancel' }).click();
-  await button(page, 'Keep my changes').click();
+  await demoButton(page, 'Keep my changes').click();
   await page.reload();
   await expectStep(page, 'plug', 'ready');
   await enterInDemo(page, 'cat /etc/pve/note');
@@ -181,17 +180,17 @@ test('on a phone, the player asks before it discards changes', async ({ page }) 
 test('Space plays and pauses after a click on a control, and a reload keeps the speed', async ({ page }) => {
   await page.goto('/en/demo/#live-demo?live-demo=step:recovery');
   await expectStep(page, 'recovery', 'ready');
-  await button(page, 'Full screen').click();
-  await expect(button(page, 'Exit full screen')).toBeFocused();
+  await demoButton(page, 'Full screen').click();
+  await expect(demoButton(page, 'Exit full screen')).toBeFocused();
   await page.keyboard.press('Space');
-  await expect(button(page, 'Pause')).toBeVisible();
+  await expect(demoButton(page, 'Pause')).toBeVisible();
   const speed = page.getByLabel('Playback speed');
   await speed.click();
   await page.keyboard.press('End');
   await page.keyboard.press('Enter');
   await expect(speed).toHaveValue('2');
   await page.keyboard.press('Space');
-  await expect(button(page, 'Play')).toBeVisible();
+  await expect(demoButton(page, 'Play')).toBeVisible();
   expect(await isFullScreen(page)).toBe(true);
   await page.keyboard.press('Tab');
   await page.keyboard.press('Space');
@@ -211,7 +210,7 @@ test('Escape also ends a full screen that the browser grants only afterwards', a
     return { grant: resolve, granted };
   });
   const workbench = page.locator('#live-demo');
-  await button(page, 'Full screen').click();
+  await demoButton(page, 'Full screen').click();
   await expect(workbench).toHaveAttribute('data-full-size');
   await expect(async () => {
     await page.keyboard.press('Escape');

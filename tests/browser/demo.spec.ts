@@ -1,7 +1,9 @@
 import { expect, type Page } from '@playwright/test';
 import { loadExercise } from '#site/exercises/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { press } from './support/buttons.ts';
 import {
+  demoButton,
   enterInDemo,
   expectResultOnScreen,
   expectStep,
@@ -17,7 +19,6 @@ import { agreeToDiscard } from './support/workbench.ts';
 test.use({ viewport: { width: 1366, height: 768 } });
 
 const demo = (page: Page) => page.locator('#live-demo');
-const button = (page: Page, name: string) => demo(page).getByRole('button', { name, exact: true });
 
 test('the whole demo plays by keyboard on one screen, and ends with its result beside the bet', async ({
   page,
@@ -28,12 +29,12 @@ test('the whole demo plays by keyboard on one screen, and ends with its result b
   );
   await page.goto('/demo/');
   await expectStep(page, 'plug', 'ready');
-  await button(page, 'Komplett').press('Enter');
+  await press(demo(page), 'Komplett');
   await expectStep(page, 'look-around', 'ready');
   await page.locator('.demo-play').focus();
   await page.keyboard.press('Tab');
   await page.keyboard.press('Tab');
-  await expect(button(page, 'Schritt starten')).toBeFocused();
+  await expect(demoButton(page, 'Schritt starten')).toBeFocused();
   let report = '';
   for (const step of (await loadExercise('live-demo')).steps) {
     await finishStep(page, 'Enter');
@@ -46,8 +47,8 @@ test('the whole demo plays by keyboard on one screen, and ends with its result b
   for (const value of await outage.locator('.demo-measured').allInnerTexts()) {
     expect(report.replace(/\s/g, '')).toContain(value.replace(/\s/g, ''));
   }
-  await expect(button(page, 'Nächster Schritt')).toBeFocused();
-  await expect(button(page, 'Erneut abspielen')).toBeVisible();
+  await expect(demoButton(page, 'Nächster Schritt')).toBeFocused();
+  await expect(demoButton(page, 'Erneut abspielen')).toBeVisible();
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(768);
   await expectNoViolations(page);
   expect(complaints).toEqual([]);
@@ -68,7 +69,7 @@ test('a run that the viewer has taken over survives a reload, and the transcript
   await expectNoViolations(page, { within: '.demo-player' });
   await page.setViewportSize({ width: 320, height: 640 });
   await expectNoSidewaysScroll(page);
-  await button(page, 'Return to demo').click();
+  await demoButton(page, 'Return to demo').click();
   await agreeToDiscard(page);
   await expect(log).not.toContainText('my-own-line');
 
@@ -90,7 +91,7 @@ test('a failed download is retried, and a short pane shows the key line', async 
   restore();
   await notice.getByRole('button').click();
   await expectStep(page, 'look-around', 'ready');
-  await button(page, 'Schritt starten').focus();
+  await demoButton(page, 'Schritt starten').focus();
   for (const id of ['look-around', 'create', 'alone']) {
     await finishStep(page, 'Enter');
     await expectStep(page, id, 'done');
@@ -109,29 +110,29 @@ test('the demo plays by clicking, can be taken over in a dialog, and follows the
   await page.addInitScript(() => localStorage.setItem('quorate-input-mode', 'click'));
   await page.goto('/en/live-demo/setting-up/#live-demo');
   await expectStep(page, 'look-around', 'ready');
-  await expect(button(page, 'Click')).toHaveAttribute('aria-pressed', 'true');
+  await expect(demoButton(page, 'Click')).toHaveAttribute('aria-pressed', 'true');
   await jumpToStep(page, '2. Create the cluster');
   await expectStep(page, 'create', 'ready');
   expect(await demo(page).boundingBox()).toEqual({ x: 0, y: 0, width: 1366, height: 768 });
   await takeOver(page);
-  await button(page, 'Where to click in this step').click();
+  await demoButton(page, 'Where to click in this step').click();
   await expect(demo(page).locator('.click-path')).toContainText(/Datacenter.+Cluster.+Create Cluster/);
-  await button(page, 'Return to demo').click();
+  await demoButton(page, 'Return to demo').click();
   await expectStep(page, 'create', 'ready');
 
-  await button(page, 'Run step').click();
+  await demoButton(page, 'Run step').click();
   const dialog = demo(page).getByRole('dialog');
   const name = dialog.getByLabel('Cluster Name');
   await expect(name).toHaveValue('pve-cluster');
   await expect(demo(page).locator('.pve-pointer')).toBeVisible();
-  await expect(button(page, 'Skip to result')).toBeFocused();
+  await expect(demoButton(page, 'Skip to result')).toBeFocused();
   await name.fill('mine');
   await expect(page.locator('.demo-notice')).toContainText('manual control');
   await expect(demo(page).locator('.pve-pointer')).toBeHidden();
-  await button(page, 'Return to demo').click();
+  await demoButton(page, 'Return to demo').click();
   await expect(dialog).toHaveCount(0);
 
-  await button(page, 'Run step').focus();
+  await demoButton(page, 'Run step').focus();
   await finishStep(page, 'Enter');
   await expect(dialog.locator('mark')).toContainText('Writing corosync config');
   await expectNoViolations(page);
@@ -141,22 +142,22 @@ test('the demo plays by clicking, can be taken over in a dialog, and follows the
 
   await page.goto('/en/live-demo/failure/#live-demo');
   await expectStep(page, 'arm', 'ready');
-  await expect(button(page, 'Click')).toHaveAttribute('aria-pressed', 'true');
+  await expect(demoButton(page, 'Click')).toHaveAttribute('aria-pressed', 'true');
   await jumpToStep(page, '4. The shop boots on PMX2');
   await expectStep(page, 'boot', 'ready');
-  await button(page, 'Run step').focus();
+  await demoButton(page, 'Run step').focus();
   await finishStep(page, 'Enter');
   await expectStep(page, 'boot', 'done');
   await page.reload();
   await expectStep(page, 'boot', 'done');
   await expect(demo(page).locator('[data-control="tab:PMX2"]')).toHaveAttribute('aria-pressed', 'true');
   await expect(demo(page).locator('[data-control="row:vm:100"]')).toContainText(/started.*PMX2/);
-  await button(page, 'Full screen').click();
-  await expect(button(page, 'Exit full screen')).toBeVisible();
+  await demoButton(page, 'Full screen').click();
+  await expect(demoButton(page, 'Exit full screen')).toBeVisible();
   await expect(demo(page).locator('[data-highlight]').last()).toBeInViewport({ ratio: 0.99 });
   await expect(demo(page).locator('.pve-command')).not.toContainText('ha-manager');
   await page.keyboard.press('Escape');
-  await expect(button(page, 'Full screen')).toBeFocused();
+  await expect(demoButton(page, 'Full screen')).toBeFocused();
   await expect.poll(() => isFullScreen(page)).toBe(false);
   await page.setViewportSize({ width: 320, height: 640 });
   await expectNoSidewaysScroll(page);

@@ -3,6 +3,7 @@ import { caseNumberOf, parseCase } from '#course/drill/case-number.ts';
 import { namesOf } from '#course/exercise/ticket-names.ts';
 import { ticketSummaries } from '#site/exercises/tickets.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { button, press } from './support/buttons.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
 import { probe } from './support/widgets.ts';
@@ -12,7 +13,7 @@ const TICKETS = await ticketSummaries('en');
 test.use({ viewport: { width: 320, height: 700 } });
 
 /** Reaches the element with Tab alone, then presses Enter. */
-async function press(page: Page, element: Locator, text = ''): Promise<void> {
+async function reachAndEnter(page: Page, element: Locator, text = ''): Promise<void> {
   const findWay = await probe(element, (node) => {
     const here = document.activeElement;
     if (here === node) return 'there';
@@ -45,23 +46,23 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   await context.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/drills/');
   await expect(page.locator('#vm-start a[href]')).toBeVisible();
-  await press(page, page.getByLabel('Fallnummer'), '12');
+  await reachAndEnter(page, page.getByLabel('Fallnummer'), '12');
   await expect(page.locator('#drill-case-error')).toContainText('gibt es nicht');
   await expectAccessible(page, 'form:has(#drill-case-error)');
   await page.keyboard.press('Control+a');
-  await press(page, page.getByLabel('Fallnummer'), String(number));
+  await reachAndEnter(page, page.getByLabel('Fallnummer'), String(number));
 
   await expect(page.locator('.drill-ticket:has(.guide-help)')).toContainText(`VM ${vm}`);
   expect(page.url()).toMatch(new RegExp(`/drills/ticket/#drill\\?drill=case:${number}$`));
-  await press(page, page.getByRole('button', { name: 'Hilfe: Hinweis 1 von 3' }));
-  await press(page, page.locator('.wb-pane-tabs button').first());
+  await reachAndEnter(page, page.getByRole('button', { name: 'Hilfe: Hinweis 1 von 3' }));
+  await reachAndEnter(page, page.locator('.wb-pane-tabs button').first());
   await expect(page.locator('[data-picture], .term-state')).toHaveCount(0);
-  await press(page, page.getByRole('button', { name: `${a}, Kabel eno2` }));
+  await reachAndEnter(page, page.getByRole('button', { name: `${a}, Kabel eno2` }));
   await expectAccessible(page);
-  await press(page, page.getByRole('button', { name: 'Kabel neu stecken' }));
+  await reachAndEnter(page, page.getByRole('button', { name: 'Kabel neu stecken' }));
   await expect(page.locator('.room-jobs')).toContainText('saß nicht richtig');
-  await press(page, page.getByRole('button', { name: `${b}, Kabel eno3` }));
-  await press(page, page.getByRole('button', { name: 'Kabel neu stecken' }));
+  await reachAndEnter(page, page.getByRole('button', { name: `${b}, Kabel eno3` }));
+  await reachAndEnter(page, page.getByRole('button', { name: 'Kabel neu stecken' }));
   await expect(page.locator('.guide-goals [data-met=true]')).toHaveCount(2);
   await page.close({ runBeforeUnload: true });
 
@@ -69,40 +70,40 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   const complaints = collectPageErrors(next);
   await next.goto('/en/drills/');
   await expect(next.locator('#vm-start')).toContainText('In progress');
-  await press(next, next.getByRole('link', { name: 'A VM will not start' }));
+  await reachAndEnter(next, next.getByRole('link', { name: 'A VM will not start' }));
   await expect(next.locator('.drill-hint h3')).toHaveText('Hint 1 of 3');
-  await press(next, next.getByRole('tab', { selected: true }));
+  await reachAndEnter(next, next.getByRole('tab', { selected: true }));
   while ((await next.getByRole('tab', { selected: true }).textContent()) !== a)
     await next.keyboard.press('ArrowRight');
-  await press(next, next.locator('.term-entry input'), `qm start ${vm}`);
+  await reachAndEnter(next, next.locator('.term-entry input'), `qm start ${vm}`);
   await next.keyboard.press('Escape');
-  await press(next, next.locator('.ticket-fold[aria-expanded=false]'));
-  await press(next, next.getByRole('button', { name: 'Wait 60 s' }));
+  await reachAndEnter(next, next.locator('.ticket-fold[aria-expanded=false]'));
+  await reachAndEnter(next, next.getByRole('button', { name: 'Wait 60 s' }));
   await expect(next.locator('.guide-goals [data-met=true]')).toHaveCount(3);
-  await press(next, next.getByRole('button', { name: 'Close ticket' }));
+  await reachAndEnter(next, next.getByRole('button', { name: 'Close ticket' }));
   await expect(next.getByRole('heading', { name: 'What was the cause?' })).toBeFocused();
   await expectAccessible(next, '[data-pane=guide]');
   await next.keyboard.press('Tab');
   const cause = next.getByRole('radio', { name: 'Both Corosync links were disconnected.' });
   do await next.keyboard.press('ArrowDown');
   while (!(await cause.isChecked()));
-  await press(next, next.getByRole('button', { name: 'Answer and show the debrief' }));
+  await reachAndEnter(next, next.getByRole('button', { name: 'Answer and show the debrief' }));
   await expect(next.getByRole('heading', { name: 'Incident resolved' })).toBeFocused();
   await expect(next.locator('.drill-help')).toHaveText(/^Help used.*: 1× hint\.$/);
   await expect(next.locator('.drill-answer')).toContainText('Correct.');
   await expect(next.locator('.drill-debrief')).toContainText('Both Corosync links were down');
   await expectAccessible(next, '[data-pane=guide]');
-  await press(next, next.getByRole('button', { name: 'Next: Clues' }));
+  await reachAndEnter(next, next.getByRole('button', { name: 'Next: Clues' }));
   await expect(next.getByRole('heading', { name: 'Clues' })).toBeFocused();
   await expect(next.locator('.drill-clues [data-status=untyped]')).toHaveCount(4);
   await expectAccessible(next, '[data-pane=guide]');
-  await press(next, next.getByRole('button', { name: 'Next: Fix' }));
+  await reachAndEnter(next, next.getByRole('button', { name: 'Next: Fix' }));
   await expect(next.locator('.drill-debrief').getByRole('link', { name: /^Quorum/ })).toHaveAttribute(
     'href',
     '/en/clustering/quorum/',
   );
   await expectAccessible(next, '[data-pane=guide]');
-  await press(next, next.getByRole('link', { name: 'All tickets' }));
+  await reachAndEnter(next, next.getByRole('link', { name: 'All tickets' }));
   await expect(next.locator('#vm-start')).toContainText('1 of 3 causes fixed');
   await expect(next.locator('#vm-start')).toContainText('1 with help · 1 named correctly');
   await next.goto('/en/progress/');
@@ -185,7 +186,7 @@ test("Click mode chosen in the demo also applies to a drill's help, which fits t
   await use('Next: Fix');
   await expectInView('.guide-task', /Shell.*zfs set quota=none.*Schedule now/);
   await expectInView('a[href="/en/how-to/repair-replication/"]', /Repair replication/);
-  await page.getByRole('button', { name: 'Type', exact: true }).click();
+  await button(page, 'Type').click();
   await expectInView('.guide-task', /pvesr schedule-now/);
 });
 
@@ -195,10 +196,9 @@ test('a guide is looked up beside the ticket, at no cost and without keeping its
   const complaints = collectPageErrors(page);
   const pane = page.frameLocator('iframe');
   const field = pane.getByRole('searchbox');
-  const button = (name: string) => page.getByRole('button', { name, exact: true });
   const answered = pane.locator('.guide-check[data-state="done"]');
   const openGuide = async () => {
-    await button('Look it up').press('Enter');
+    await press(page, 'Look it up');
     await expect(field).toBeFocused();
     await page.keyboard.insertText('VM is locked (snapshot-delete)');
     await pane
@@ -216,27 +216,27 @@ test('a guide is looked up beside the ticket, at no cost and without keeping its
   await expect(answered).toHaveCount(1);
   await expect(pane.locator('a[href*="/labs/"]:visible')).toHaveCount(0);
   await expectNoSidewaysScroll(page);
-  await button('Close').press('Enter');
-  await expect(button('Look it up')).toBeFocused();
+  await press(page, 'Close');
+  await expect(button(page, 'Look it up')).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(answered).toHaveCount(1);
 
-  await button('Search').click();
+  await button(page, 'Search').click();
   await expect(field).toHaveValue('VM is locked (snapshot-delete)');
   await expect(pane.locator('.search-results')).toContainText('Unlock a guest');
   await field.fill('this host already contains virtual guests');
   await pane.locator('.search-results a[href*="/error-messages/#"]').first().click();
   await expect(pane.locator(':target')).toBeInViewport();
-  await expect(button('Search')).toBeInViewport({ ratio: 1 });
-  await button('Search').click();
+  await expect(button(page, 'Search')).toBeInViewport({ ratio: 1 });
+  await button(page, 'Search').click();
   await expect(field).toHaveValue(/virtual guests/);
   await field.fill('A VM will not start');
   await pane.locator('.search-results a[href*="/drills/"]').first().click();
   await expect(page.locator('.look-up [role="status"]')).toContainText('cannot open that page');
-  await button('Close').click();
-  for (const name of ['Close ticket', 'Give up and close']) await button(name).press('Enter');
+  await button(page, 'Close').click();
+  for (const name of ['Close ticket', 'Give up and close']) await press(page, name);
   await page.getByRole('radio', { name: 'I do not know.' }).check();
-  await button('Answer and show the debrief').click();
+  await button(page, 'Answer and show the debrief').click();
   await expect(page.locator('.drill-help')).toHaveText('You used no help.');
 
   await page.getByRole('link', { name: 'Same ticket, new incident' }).click();

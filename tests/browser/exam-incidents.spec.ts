@@ -1,17 +1,11 @@
 /** The incidents of the practical exam, and the certificate that follows them. */
 import { expect, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { button, press } from './support/buttons.ts';
 import { examBeforeLastIncident } from './support/exam.ts';
 import { collectPageErrors } from './support/page-errors.ts';
+import { enterLine } from './support/terminal.ts';
 import { test } from './support/test.ts';
-
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
-const press = (page: Page, name: string) => button(page, name).press('Enter');
-
-async function enter(page: Page, line: string): Promise<void> {
-  await page.locator('.term-entry input').fill(line);
-  await page.keyboard.press('Enter');
-}
 
 async function expectAccessible(page: Page, within: string): Promise<void> {
   await expectNoViolations(page, { within });
@@ -56,13 +50,13 @@ test('an incident cannot be undone, and a retry after failing gets a different o
   await expect(page.locator('.term-report, [type=range]')).toHaveCount(0);
   await page.keyboard.press('Escape');
   await expectAccessible(page, '.wb-toolbar, [data-pane=guide]');
-  await enter(page, 'echo first-$((6*7))');
+  await enterLine(page, 'echo first-$((6*7))');
   await expect(page.locator('.term-panel')).toContainText('first-42');
 
   const other = await context.newPage();
   await other.goto('/en/exam/final/');
   await expect(other.locator('.term-panel')).toContainText('first-42');
-  await enter(other, 'echo second-$((6*7))');
+  await enterLine(other, 'echo second-$((6*7))');
   await expect(other.locator('.term-panel')).toContainText('second-42');
   await expect(page.locator('.term-entry')).toHaveCount(0);
   await press(page, 'Continue here');
@@ -91,7 +85,7 @@ test.describe('with print', () => {
     await press(page, 'Start incident 2');
     await expect(page.locator('.drill-ticket h2')).toBeFocused();
     await page.getByRole('tab', { name: fix.host }).press('Enter');
-    await enter(page, fix.text);
+    await enterLine(page, fix.text);
     await press(page, 'Wait 60 s');
     await expect(page.locator('.guide-goals [data-met=false]')).toHaveCount(0);
     await submit(page, cause);

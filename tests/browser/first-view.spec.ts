@@ -3,6 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import type { Network } from './support/network.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { goToNextStep } from './support/task-pane.ts';
+import { enterLine } from './support/terminal.ts';
 import { test } from './support/test.ts';
 
 test.use({ sharesContext: false, viewport: { width: 1366, height: 768 } });
@@ -26,11 +27,6 @@ const chooseMode = (page: Page, mode: string) =>
     localStorage.setItem('quorate-input-mode', chosen);
     localStorage.setItem('quorate-terminal', 'plain');
   }, mode);
-
-async function enter(page: Page, line: string): Promise<void> {
-  await page.locator('.term-entry input').fill(line);
-  await page.keyboard.press('Enter');
-}
 
 // The first shows the view that is in its HTML, and the second has to swap it.
 for (const [path, mode, workArea] of [
@@ -75,8 +71,8 @@ test('early clicks take effect, and a repeated one changes the cluster once', as
 test('early lines run once and in order, and are saved', async ({ page, network }) => {
   await chooseMode(page, 'type');
   const start = await openHeld(page, network, '/en/labs/lab-02/');
-  await enter(page, 'n=$((n + 1))');
-  await enter(page, 'echo "[$n]"');
+  await enterLine(page, 'n=$((n + 1))');
+  await enterLine(page, 'echo "[$n]"');
   await page.keyboard.type('ech');
   await start();
   await expect(page.getByRole('log').getByText('[1]', { exact: true })).toHaveCount(1);
@@ -88,7 +84,7 @@ test('early lines run once and in order, and are saved', async ({ page, network 
 test('a returning learner never sees the first step', async ({ page, network }) => {
   await chooseMode(page, 'type');
   await page.goto('/en/first-hour/');
-  await enter(page, 'pvecm create demo --link0 10.10.10.11');
+  await enterLine(page, 'pvecm create demo --link0 10.10.10.11');
   await goToNextStep(page);
   await page.goto('/en/about/');
   // As in a new tab, where only the learner record tells.
@@ -96,7 +92,7 @@ test('a returning learner never sees the first step', async ({ page, network }) 
   const start = await openHeld(page, network, '/en/first-hour/');
   await expect(page.getByText('you will continue where you left off')).toBeVisible();
   await expect(page.locator('.guide, .pve, [data-node]')).toHaveCount(0);
-  await enter(page, 'pvecm status');
+  await enterLine(page, 'pvecm status');
   await start();
   await expect(title(page)).toHaveText('Add the second node');
   await page.getByRole('tab', { name: /PMX1/ }).click();
@@ -113,7 +109,7 @@ test('a click on the first step is dropped if work was saved while the page load
   const other = await context.newPage();
   await chooseMode(other, 'type');
   await other.goto('/en/first-hour/');
-  await enter(other, 'pvecm create demo --link0 10.10.10.11');
+  await enterLine(other, 'pvecm create demo --link0 10.10.10.11');
   await goToNextStep(other);
   await other.goto('/en/about/');
   await other.close();

@@ -7,7 +7,7 @@ const NODE_DOWN = '/en/how-to/node-down/';
 const WAIT = [/^Nothing answers/, /^No: red cross/, /^It is off/, /^OK or Quorate/, /on the failed node$/];
 
 /** A search by role would take ten times as long on these large pages. */
-const button = (page: Page, name: string | RegExp) =>
+const firstVisibleButton = (page: Page, name: string | RegExp) =>
   page
     .locator('button:visible')
     .filter({ hasText: name })
@@ -17,7 +17,7 @@ const verdict = (page: Page) => page.locator('.guide-verdict > .guide-title:visi
 const steps = (page: Page) => page.locator('.guide-step h3:visible');
 
 async function answer(page: Page, names: readonly RegExp[]): Promise<void> {
-  for (const name of names) await button(page, name).click();
+  for (const name of names) await firstVisibleButton(page, name).click();
 }
 
 test.use({ viewport: { width: 390, height: 844 }, reducedMotion: 'reduce' });
@@ -26,7 +26,7 @@ test('on a phone, the menu leads to a verdict that is seen and heard, and to the
   page,
 }) => {
   await page.goto('/en/');
-  await button(page, 'Menu').click();
+  await firstVisibleButton(page, 'Menu').click();
   await page.locator('#site-menu').getByRole('link', { name: 'Is a node down?' }).click();
   await expect(page.locator('.guide-check').first()).toHaveAttribute('data-state', 'open');
   await expect(verdict(page)).toHaveCount(0);
@@ -39,9 +39,9 @@ test('on a phone, the menu leads to a verdict that is seen and heard, and to the
   await expect(steps(page)).toHaveText(['Wait for HA', 'Keep the failed node off']);
   await expectNoViolations(page);
 
-  await button(page, 'Show all cases').click();
+  await firstVisibleButton(page, 'Show all cases').click();
   await expect(steps(page)).toHaveCount(await page.locator('.guide-step').count());
-  await button(page, 'Show only my case').click();
+  await firstVisibleButton(page, 'Show only my case').click();
   await expect(steps(page)).toHaveCount(2);
   await page.goto(`${NODE_DOWN}#2-restore-quorum`);
   await expect(page.getByRole('heading', { name: 'Override the quorum' })).toBeInViewport();
@@ -49,16 +49,16 @@ test('on a phone, the menu leads to a verdict that is seen and heard, and to the
 
 test('by keyboard, an answer that stops the guide shows its way on, and can be changed', async ({ page }) => {
   await page.goto(NODE_DOWN);
-  await button(page, 'The node answers').press('Enter');
+  await firstVisibleButton(page, 'The node answers').press('Enter');
   await expect(verdict(page)).toHaveText(/^The node is running/);
   await expect(steps(page)).toHaveCount(0);
   await expect(page.getByRole('heading', { name: 'What not to do' })).toBeVisible();
-  await expect(button(page, 'Change: Does anything')).toBeFocused();
+  await expect(firstVisibleButton(page, 'Change: Does anything')).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(button(page, 'Nothing answers')).toBeFocused();
+  await expect(firstVisibleButton(page, 'Nothing answers')).toBeFocused();
   await page.keyboard.press('Space');
   await expect(page.locator('.names-status')).toHaveText('Next: Is the node still in the cluster?');
-  await button(page, /^Yes: green tick/).press('Enter');
+  await firstVisibleButton(page, /^Yes: green tick/).press('Enter');
   await expect(verdict(page)).toHaveText(/^Repair the node’s LAN/);
   await expect(page.locator('.guide-check:visible')).toHaveCount(2);
 });
@@ -70,8 +70,8 @@ test('one incident leads from a dead node to the rescue on the next day, in new 
   const open = (tab: Page) => tab.locator('.guide-check[data-state=open]:not(.guide-verify *):visible > h3');
   await page.goto(NODE_DOWN);
   await answer(page, [...WAIT.slice(0, 3), /^No quorum or/, /^Without a QDevice/, /on the failed node$/]);
-  await button(page, /^Done: Cut the node/).press('Enter');
-  await expect(button(page, /^Reopen: Cut the node/)).toBeFocused();
+  await firstVisibleButton(page, /^Done: Cut the node/).press('Enter');
+  await expect(firstVisibleButton(page, /^Reopen: Cut the node/)).toBeFocused();
   await page.getByRole('main').getByRole('link', { name: 'Start guests without quorum' }).first().click();
   await expect(open(page)).toHaveText([
     'Does a missing node answer a ping?',
@@ -97,11 +97,11 @@ test('one incident leads from a dead node to the rescue on the next day, in new 
   await expect(notice).toContainText('Sie behalten die letzten Daten');
   await expect(verdict(tomorrow)).toHaveCount(0);
   await expectNoViolations(tomorrow, { within: '.guide-earlier' });
-  await button(tomorrow, 'Weitermachen').click();
+  await firstVisibleButton(tomorrow, 'Weitermachen').click();
   await expect(open(tomorrow).first()).toHaveText('Ist der ausgefallene Node zurück?');
   await expect(tomorrow.locator('.guide-step[data-state=done]')).toHaveCount(2);
 
-  await button(tomorrow, 'Neu beginnen').click();
+  await firstVisibleButton(tomorrow, 'Neu beginnen').click();
   await expect(notice).toBeHidden();
   await expect(page.getByRole('alert').filter({ hasText: 'in another tab' })).toBeVisible();
   expect(await page.evaluate(() => Object.keys(localStorage).join())).not.toContain('incident');
@@ -154,7 +154,7 @@ test('the plan refuses what cannot work, is printed, and reaches a new tab only 
   await expect(field('first0', other)).toHaveValue('');
   await page.getByRole('checkbox', { name: /^Remember the plan/ }).check();
   await expect(field('first0', other)).toHaveValue('172.16.2.1');
-  await button(other, 'Start again').click();
+  await firstVisibleButton(other, 'Start again').click();
   await other.reload();
   await expect(field('first', other)).toHaveValue('cellar');
   await other.emulateMedia({ media: 'print' });

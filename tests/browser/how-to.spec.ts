@@ -1,5 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { expectNoViolations } from './support/accessibility.ts';
+import { button } from './support/buttons.ts';
 import { CONTENT, CONTROLS } from './support/how-to.ts';
 import { test } from './support/test.ts';
 
@@ -8,8 +9,7 @@ const UNLOCK = '/en/how-to/unlock-guest/';
 const rowOf = (page: Page, hasText: string): Locator =>
   page.locator('.guide-command, .own-command', { hasText }).first();
 const fieldOf = (page: Page, name: string): Locator => page.locator(`main [name=${name}]:visible`).first();
-const answer = (page: Page, name: string): Promise<void> =>
-  page.getByRole('button', { name, exact: true }).click();
+const answer = (page: Page, name: string): Promise<void> => button(page, name).click();
 const clipboardOf = (page: Page): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });

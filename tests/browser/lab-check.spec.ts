@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { build, collect } from '../unit/my-cluster/lab-check/builds.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { press } from './support/buttons.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
 
@@ -13,7 +14,6 @@ test('pasted output is checked with its own node names, and only the verdicts ar
     .replaceAll('PMX2', 'pollux');
   const complaints = collectPageErrors(page);
   const goal = (key: string) => page.locator(`[data-goal="${key}"]`);
-  const press = (name: string) => page.getByRole('button', { name, exact: true }).press('Enter');
   const box = page.getByRole('textbox', { name: 'Command output' });
 
   await page.goto('/en/nested-lab/#build-the-dual-node-and-check-it');
@@ -23,12 +23,12 @@ test('pasted output is checked with its own node names, and only the verdicts ar
   await expect(goal('cluster/members')).toHaveText('PMX1 sees a 2-node cluster');
   await expect(page.getByRole('button', { name: /example/i })).toHaveCount(0);
   await box.fill('hello');
-  await press('Check my build');
+  await press(page, 'Check my build');
   await expect(page.locator('#lab-check [role=alert]')).not.toBeEmpty();
   expect(page.workers()).toEqual([]);
 
   await box.fill(output);
-  await press('Check my build');
+  await press(page, 'Check my build');
   await expect(page.locator('.lc-summary')).toContainText(
     '14 of the 15 goals that the output can show. Not met: 1.',
   );
@@ -56,17 +56,17 @@ test('pasted output is checked with its own node names, and only the verdicts ar
   await expect(tile).toContainText('Goals to check by hand: 1.');
   await expect(page.locator('[data-total=labs]')).toHaveCount(0);
   const download = page.waitForEvent('download');
-  await press('Export');
+  await press(page, 'Export');
   const buffer = readFileSync(await (await download).path());
   const stored = await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
   expect(`${buffer}${stored}`).not.toMatch(/castor|pollux|vmdata|192\.0\.2/);
-  await press('Delete all');
-  await press('Delete permanently');
+  await press(page, 'Delete all');
+  await press(page, 'Delete permanently');
   await expect(tile).toHaveCount(0);
   const chooser = page.waitForEvent('filechooser');
-  await press('Import');
+  await press(page, 'Import');
   await (await chooser).setFiles({ name: 'progress.json', mimeType: 'application/json', buffer });
-  await press('Merge with my progress');
+  await press(page, 'Merge with my progress');
   await expect(tile).toContainText('14 of 15 goals');
   expect(complaints).toEqual([]);
 });

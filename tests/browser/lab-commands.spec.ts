@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test';
 import { expectNoViolations } from './support/accessibility.ts';
+import { press } from './support/buttons.ts';
 import { goToNextStep } from './support/task-pane.ts';
 import { test } from './support/test.ts';
 
@@ -31,7 +32,7 @@ test('on a phone, a slip is corrected and a command inserted', async ({ page }) 
   await goToNextStep(page);
 
   await page.locator('[data-control="tab:PMX1"]').click();
-  await taskPane.getByRole('button', { name: /^PMX2 pvecm add/ }).press('Enter');
+  await press(taskPane, /^PMX2 pvecm add/);
   await expect(prompt('PMX2')).toBeFocused();
   await expect(prompt('PMX2')).toBeInViewport();
   await expect(prompt('PMX2')).toHaveValue('pvecm add 192.0.2.11 --link0 10.10.10.12');

@@ -1,6 +1,7 @@
 /** Labs in the web interface on a phone, where the guide and the work area share little room. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { button } from './support/buttons.ts';
 import { goToNextStep } from './support/task-pane.ts';
 import { test } from './support/test.ts';
 import { speedUp } from './support/workbench.ts';
@@ -24,7 +25,7 @@ test.describe('on a phone', () => {
     const moveTo = async (guest: RegExp, node: string) => {
       await lab.getByRole('button', { name: 'Resource tree' }).tap();
       await lab.getByRole('treeitem', { name: guest }).tap();
-      await lab.getByRole('button', { name: 'Migrate', exact: true }).tap();
+      await button(lab, 'Migrate').tap();
       await page.getByRole('dialog').getByLabel('Target node').selectOption(node);
       await page.getByRole('dialog').getByRole('button', { name: 'Migrate' }).tap();
     };
@@ -32,7 +33,7 @@ test.describe('on a phone', () => {
     await goToNextStep(page);
     await expectNoSidewaysScroll(page);
     await lab.getByRole('button', { name: 'Enlarge guide' }).tap();
-    await lab.getByRole('button', { name: 'Skip', exact: true }).tap();
+    await button(lab, 'Skip').tap();
     await lab.getByRole('button', { name: 'Enlarge guide' }).tap();
     await moveTo(/^101/, 'PMX2');
     await expect(lab.locator('.guide-goals')).toContainText('Reached: CT 101');
@@ -62,7 +63,7 @@ test.describe('on a phone', () => {
     await lab.getByRole('button', { name: 'Überspringen' }).tap();
     await expect(answer).toBeInViewport({ ratio: 0.99 });
     const before = await workHeight();
-    const details = lab.getByRole('button', { name: 'Details', exact: true });
+    const details = button(lab, 'Details');
     await details.tap();
     await expect(details).toHaveAttribute('aria-pressed', 'true');
     await expect.poll(workHeight).toBeGreaterThan(before);

@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { loadExercise } from '#site/exercises/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { button } from './support/buttons.ts';
 import { LabDriver } from './support/lab-driver.ts';
 import { expectWorkbenchInView } from './support/lab-layout.ts';
 import { goToNextStep } from './support/task-pane.ts';
@@ -81,9 +82,9 @@ test('a lab starts after a failed download is retried, and its first step works 
   await expect(retry).toBeVisible();
   restore();
   await retry.click();
-  await page.getByRole('button', { name: 'Skip', exact: true }).click();
+  await button(page, 'Skip').click();
   await page.getByRole('button', { name: /^Help: hint/ }).click();
-  await page.getByRole('button', { name: 'Terminal', exact: true }).click();
+  await button(page, 'Terminal').click();
   await expect(page.locator('[data-picture]')).toBeHidden();
   await page.getByRole('button', { name: 'Power off PMX2' }).click();
   await expect(page.locator('[data-picture]'), 'a fault brings the picture to the front').toBeInViewport();

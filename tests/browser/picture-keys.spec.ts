@@ -1,6 +1,7 @@
 /** The cluster and pool pictures by keyboard. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { expectNoViolations } from './support/accessibility.ts';
+import { button } from './support/buttons.ts';
 import { openFully } from './support/quiet-network.ts';
 import { test } from './support/test.ts';
 import { expectPictureReady } from './support/workbench.ts';
@@ -36,7 +37,7 @@ test('the cluster and the pool picture are one Tab stop each', async ({ page }) 
   await page.goto('/en/sandbox/');
   await expectPictureReady(page);
   await expectOneTabStop(page, page.getByRole('toolbar', { name: 'Picture of the cluster' }));
-  await page.getByRole('button', { name: 'Pool', exact: true }).click();
+  await button(page, 'Pool').click();
   await expectOneTabStop(page, page.getByRole('toolbar', { name: 'Picture of the pools' }));
 });
 

@@ -1,6 +1,7 @@
 /** The course on an intranet address without TLS, where browsers withhold the secure-context APIs. */
 import { expect, test } from '@playwright/test';
 import { INTRANET_HOST } from '#tools/browser/chromium.ts';
+import { button } from './support/buttons.ts';
 import { chooseWidgetAction, waitForWidget } from './support/widgets.ts';
 
 function insecure(path: string, baseURL: string | undefined): string {
@@ -18,7 +19,7 @@ test('both decks work in two windows on plain http', async ({ page, context, bas
     await audience.goto(insecure(`/en/presenter/${deck}&view=audience`, baseURL));
     expect(await page.evaluate(() => isSecureContext)).toBe(false);
     const next = await page.locator('.slide[data-place="next"]').getAttribute('id');
-    await page.getByRole('button', { name: 'Next', exact: true }).click();
+    await button(page, 'Next').click();
     await expect(audience.locator(`#${next} .slide-sheet`)).toBeInViewport({ ratio: 0.999 });
   }
   expect(errors).toEqual([]);

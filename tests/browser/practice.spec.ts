@@ -1,6 +1,7 @@
 /** The practice page on a phone. Its rules are tested in `tests/unit/course/practice/`. */
 import { expect, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { button } from './support/buttons.ts';
 import { test } from './support/test.ts';
 
 test.use({ viewport: { width: 390, height: 844 } });
@@ -49,7 +50,7 @@ test('a round of pictures, questions and cards is played by keyboard, and contin
     await expect(formOf(page)).toBeVisible();
     if (await page.locator('form.card').isVisible()) {
       await page.getByRole('button', { name: 'Show answer' }).press('Enter');
-      await expect(page.getByRole('button', { name: 'Well', exact: true })).toBeFocused();
+      await expect(button(page, 'Well')).toBeFocused();
       if (++cards === 1) await expectNoViolations(page, { within: '.practice', state: 'card' });
     } else await answer(page);
     await page.keyboard.press('Enter');
@@ -98,10 +99,10 @@ test('each question of a newcomer’s round fits the screen with its picture and
   await page.goto('/practice/#?practice=start:1');
   for (let step = 1; step <= 5; step++) {
     await expect(stepsOf(page)).toHaveCount(step);
-    const button = formOf(page).locator('[type="submit"]');
-    for (const part of [formOf(page).locator('legend'), button])
+    const submit = formOf(page).locator('[type="submit"]');
+    for (const part of [formOf(page).locator('legend'), submit])
       await expect(part).toBeInViewport({ ratio: 1 });
-    const { y: buttonTop } = await button.boundingBox();
+    const { y: buttonTop } = await submit.boundingBox();
     for (const part of await formOf(page).locator('.picture-ground, .picture-target').all()) {
       const { y, height } = await part.boundingBox();
       expect(y + height).toBeLessThanOrEqual(buttonTop);

@@ -2,14 +2,13 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { loadExercise } from '#site/exercises/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { press } from './support/buttons.ts';
 import { nearlyPassedExam } from './support/exam.ts';
 import { LabDriver } from './support/lab-driver.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
 
 const joinCluster = await loadExercise('LAB-01', 'de');
-
-const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).press('Enter');
 
 async function expectAccessible(page: Page): Promise<void> {
   await expectNoViolations(page, { within: 'main' });
@@ -108,7 +107,7 @@ test('the practical part resumes, is graded on its cluster and ends in a certifi
   await press(page, 'Next task');
   await expect(page.locator('.guide h2')).toBeFocused();
   await press(page, '8 of 10 tasks complete');
-  await page.getByRole('button', { name: /^1\. Cluster/ }).press('Enter');
+  await press(page, /^1\. Cluster/);
   await press(page, 'Go to submission');
   await page.getByLabel('Downtime in s').fill(String(Math.round(failover.downtimeS)));
   await page.reload();

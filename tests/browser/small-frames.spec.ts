@@ -1,6 +1,7 @@
 /** A lab in the frame of a learning management system, and in a laptop's window at 200 % zoom. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll } from './support/accessibility.ts';
+import { button } from './support/buttons.ts';
 import { goToNextStep } from './support/task-pane.ts';
 import { test } from './support/test.ts';
 
@@ -22,22 +23,21 @@ async function openBuildACluster(page: Page): Promise<void> {
 }
 
 test('a task stays in view beside its controls', async ({ page }) => {
-  const button = (name: string) => page.getByRole('button', { name, exact: true });
   await page.setViewportSize(ZOOMED);
   await openBuildACluster(page);
   await expectUsable(page.locator('.pve-tree'));
   await page.getByRole('treeitem', { name: /^Datacenter/ }).click();
   await page.getByRole('tab', { name: 'Cluster', exact: true }).click();
   for (const pane of ['.pve-menu', '.pve-page']) await expectUsable(page.locator(pane));
-  await button('Create Cluster').click();
+  await button(page, 'Create Cluster').click();
   await page.getByLabel('Cluster Name').fill('demo');
-  for (const part of [page.locator('.lab-where'), button('Create'), page.locator('.guide-actions')])
+  for (const part of [page.locator('.lab-where'), button(page, 'Create'), page.locator('.guide-actions')])
     await expect(part).toBeInViewport(WHOLE);
-  await button('Create').click();
+  await button(page, 'Create').click();
   await goToNextStep(page);
-  await button('Type').click();
+  await button(page, 'Type').click();
   await expectUsable(page.locator('.term-log'));
-  await button('Cluster').click();
+  await button(page, 'Cluster').click();
   await expectUsable(page.locator('[data-pane="cluster"]'));
   await expectNoSidewaysScroll(page);
   await page.setViewportSize(MOODLE);

@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { recordAnnouncements } from './support/announcements.ts';
+import { enterLine } from './support/terminal.ts';
 import { test } from './support/test.ts';
 import { chooseInMenu } from './support/workbench.ts';
 
@@ -19,21 +20,16 @@ async function openPlain(page: Page): Promise<void> {
 const log = (page: Page) => page.locator('.term-log');
 const field = (page: Page) => page.locator('.term-entry input');
 
-async function type(page: Page, line: string): Promise<void> {
-  await field(page).fill(line);
-  await field(page).press('Enter');
-}
-
 test('the notice of a damaged link, a failed command, nano and a rewound run pass axe', async ({ page }) => {
   await chooseTerminal(page, 'plain');
   await page.goto('/terminal/#terminal?terminal=run:AAAA');
   await expect(page.locator('.scene-notice:visible')).toContainText('lässt sich nicht lesen');
   await page.locator('.command').filter({ hasText: 'pvecm status' }).getByRole('button').click();
   await expect(log(page)).toContainText(/Total votes:\s+3/);
-  await type(page, 'pvecm nonsense');
+  await enterLine(page, 'pvecm nonsense');
   await expect(page.locator('.term-status')).toContainText('255');
   await expectNoViolations(page);
-  await type(page, 'nano note');
+  await enterLine(page, 'nano note');
   await expect(page.getByLabel('Text der Datei note auf PMX1')).toBeFocused();
   await page.keyboard.type('one');
   await expectNoViolations(page, { within: '.term', state: 'nano' });
@@ -155,7 +151,7 @@ test('a phone shows the plain field, a dozen lines and buttons for special keys'
   await page.goto('/terminal/');
   await log(page).scrollIntoViewIfNeeded();
   await expect(log(page)).toContainText('Debian GNU/Linux');
-  await type(page, 'pvecm status');
+  await enterLine(page, 'pvecm status');
   await expect(log(page)).toContainText(/Total votes:\s+3/);
   const lines = await log(page).evaluate((element) => {
     const { lineHeight, paddingTop, paddingBottom } = getComputedStyle(element);

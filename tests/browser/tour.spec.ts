@@ -2,6 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { recordAnnouncements } from './support/announcements.ts';
+import { press } from './support/buttons.ts';
 import { test } from './support/test.ts';
 
 const GAME = '#figure-dual-node-finished';
@@ -23,17 +24,14 @@ test.describe('at 320 px with reduced motion', () => {
     const said = await recordAnnouncements(page);
     await page.goto('/en/course/quiz/');
     const game = page.locator(GAME);
-    const press = async (...names: string[]) => {
-      for (const name of names) await game.getByRole('button', { name }).press('Enter');
-    };
     const hear = (text: RegExp) => expect.poll(() => said.join()).toMatch(text);
-    await press('Cut LAN 1 of PMX1', 'Cut LAN 2 of PMX1');
+    for (const lan of [1, 2]) await press(game, `Cut LAN ${lan} of PMX1`);
     await hear(/HA does not notice a LAN failure/);
     await hear(/solved: Close the shop for good/);
     await expect(game.getByRole('button', { name: 'Repair LAN 2 of PMX1' })).toBeFocused();
-    await press('Next challenge');
+    await press(game, 'Next challenge');
     await hear(/Challenge 2 of 5/);
-    await press('Safeguards');
+    await press(game, 'Safeguards');
     await game.getByRole('checkbox', { name: 'QDevice' }).press('Space');
     await expect(page).toHaveURL(/\?shop=sum:\w+,without:qdevice,challenge:loseOrder$/);
     await expectNoSidewaysScroll(page);

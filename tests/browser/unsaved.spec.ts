@@ -5,16 +5,12 @@ import { nearlyPassedExam } from './support/exam.ts';
 import { DRILL, openMakeExercise, typeCommand } from './support/make-exercise.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { asksBeforeLeaving, blockStorage, exportFrom, fillStorage } from './support/storage.ts';
+import { enterLine } from './support/terminal.ts';
 import { test } from './support/test.ts';
 
 test.use({ sharesContext: false });
 
 const noticeOf = (page: Page) => page.locator('.progress-notice');
-
-async function enter(page: Page, line: string): Promise<void> {
-  await page.locator('.term-entry input').fill(line);
-  await page.keyboard.press('Enter');
-}
 
 test('a practical exam is rescued from a full storage, up to its last command', async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
@@ -22,12 +18,12 @@ test('a practical exam is rescued from a full storage, up to its last command', 
   await page.evaluate((file) => localStorage.setItem('quorate.record /', file), nearlyPassedExam().file);
   await page.goto('/en/exam/final/');
   await expect(page.locator('.exam-count')).toBeVisible();
-  await enter(page, 'echo stored');
+  await enterLine(page, 'echo stored');
   expect(await asksBeforeLeaving(page)).toBe(false);
   await fillStorage(page);
-  await enter(page, 'echo refused');
+  await enterLine(page, 'echo refused');
   expect(await asksBeforeLeaving(page)).toBe(true);
-  await enter(page, 'echo last-$((6*7))');
+  await enterLine(page, 'echo last-$((6*7))');
   const file = await exportFrom(noticeOf(page));
   expect(file).toContain('echo last-');
 });
@@ -87,7 +83,7 @@ test('with blocked storage, "Build a cluster", a lab and a guide open without an
   await expect(page.getByRole('treeitem', { name: /^Datacenter/ })).toBeVisible();
 
   await page.goto('/en/labs/lab-01/');
-  await enter(page, 'echo $((6 * 7))x');
+  await enterLine(page, 'echo $((6 * 7))x');
   await expect(page.locator('[data-pane=terminal]')).toContainText('42x');
 
   await page.goto('/en/how-to/unlock-guest/');

@@ -1,5 +1,6 @@
 /** The work area's tabs, the terminal's sizes, and the shortcut between guide and work area. */
 import { expect, type Page } from '@playwright/test';
+import { button } from './support/buttons.ts';
 import { expectNothingClipped } from './support/layout.ts';
 import { test } from './support/test.ts';
 import { paneTab } from './support/workbench.ts';
@@ -54,7 +55,7 @@ test('the shortcut leaves a dialog of the web interface and returns to its field
   await page.goto('/en/first-hour/');
   await expect(page.locator(HINT)).toContainText('Ctrl+comma');
   await page.getByRole('tab', { name: 'Cluster', exact: true }).click();
-  await page.getByRole('button', { name: 'Create Cluster', exact: true }).click();
+  await button(page, 'Create Cluster').click();
   const field = page.getByRole('dialog').getByRole('combobox').first();
   await field.focus();
   await page.keyboard.press(SHORTCUT);

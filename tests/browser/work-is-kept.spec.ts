@@ -58,7 +58,7 @@ function nameControls(page: Page): Promise<string[]> {
 }
 
 /** Presses the control, or sets it to this share of its range. Returns false if it has gone or is behind a dialog. */
-function press(page: Page, name: string, share: number): Promise<boolean> {
+function operateControl(page: Page, name: string, share: number): Promise<boolean> {
   return page.evaluate(
     ([name, share, question]) => {
       const control = document.querySelector(`[data-walk="${CSS.escape(name)}"]`);
@@ -171,7 +171,7 @@ async function walk(page: Page, seed: number) {
     const name = choices[draw(choices.length)];
     menu = name.startsWith('menu ') ? name : undefined;
     // A rewind tests something only if it goes back to before a command.
-    if (!(await press(page, name, draw(name === 'Rewind' ? 20 : 100) / 100))) continue;
+    if (!(await operateControl(page, name, draw(name === 'Rewind' ? 20 : 100) / 100))) continue;
     if (!menu) pressed.add(name);
     if (name === 'Undo') work.pop();
     await check(name);

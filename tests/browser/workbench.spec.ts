@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { LESSONS } from '../unit/widgets/activities/transcript/lesson-sessions.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { button } from './support/buttons.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
 import { tabTo } from './support/widgets.ts';
@@ -56,7 +57,7 @@ test('a reader runs a line, types another, shares the result, enlarges the dock 
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('/en/live-demo/setting-up/');
-  const run = page.getByRole('button', { name: 'Run: pvecm status', exact: true });
+  const run = button(page, 'Run: pvecm status');
   const dock = page.locator(DOCK);
   await run.press('Enter');
   await expect(dock.locator('.term-log')).toContainText(/Total votes:\s+3/);
@@ -150,7 +151,7 @@ test('in Click mode, the web interface fits a laptop, a node’s Shell is its te
   const log = page.locator('.term-log');
   await page.goto('/en/sandbox/');
   await expect(page.locator('[data-control^="tab:"]')).toHaveText(['https://pmx1:8006', 'https://pmx2:8006']);
-  await page.getByRole('button', { name: 'Click', exact: true }).click();
+  await button(page, 'Click').click();
   for (const name of ['tree:storage/PMX2/vmdata', 'page:fencing'])
     await expect(control(name)).toBeInViewport({ ratio: 0.95 });
   for (const part of ['.pve-logs tbody tr >> nth=1', '.pve-command'])

@@ -1,5 +1,5 @@
 import { expect, type Locator } from '@playwright/test';
-import { choose, embedded, inLesson, key, press, type Visit, write } from './visit.ts';
+import { choose, embedded, inLesson, key, pressFirst, type Visit, write } from './visit.ts';
 
 /** Start and Cancel are the same button, so the focus stays on it. */
 async function cancelAfterFirstYears(widget: Locator): Promise<void> {
@@ -15,32 +15,32 @@ export const AVAILABILITY_VISITS: Record<string, Visit> = {
     lang: 'de',
     states: [
       { by: [write(/^Verfügbarkeit$/, '99,99')], says: /2,62.Stunden dauern.*0,53.h/s },
-      { by: [press(/^Ceph/)], says: /alle Nodes und dauern 8.Stunden/ },
+      { by: [pressFirst(/^Ceph/)], says: /alle Nodes und dauern 8.Stunden/ },
       { by: [write(/MTTR/, 'acht')], says: /„acht“ ist keine Zahl/, isScanned: true },
     ],
   },
-  calculator: embedded([press('Double the MTBF')], 'MTBF 6'),
+  calculator: embedded([pressFirst('Double the MTBF')], 'MTBF 6'),
   'nines-ruler': {
     lang: 'de',
     states: [
       { by: [key('slider', /./, 'ArrowRight')], says: /99,902.%.*8,58.h/ },
-      { by: [key('radio', 'Monat'), press(/99,999/)], says: /im Monat 26,3.s Ausfall/ },
+      { by: [key('radio', 'Monat'), pressFirst(/99,999/)], says: /im Monat 26,3.s Ausfall/ },
     ],
   },
   'timeline-scale': {
     lang: 'de',
     states: [
-      { by: [press(/teilen/)], says: /2 Ausfälle.*90,91.%, die MTTF 50.h/ },
-      { by: Array(10).fill(press(/teilen/)), says: /Mehr als 12 Ausfälle/ },
-      { by: [press(/3 Jahren/)], says: /2,92.s Ausfallzeit im Jahr/ },
+      { by: [pressFirst(/teilen/)], says: /2 Ausfälle.*90,91.%, die MTTF 50.h/ },
+      { by: Array(10).fill(pressFirst(/teilen/)), says: /Mehr als 12 Ausfälle/ },
+      { by: [pressFirst(/3 Jahren/)], says: /2,92.s Ausfallzeit im Jahr/ },
     ],
   },
   'block-builder': {
     lang: 'de',
     states: [
-      { by: [press(/^Switch 99/), press('„Switch“ verdoppeln')], says: /zu 99,84.% verfügbar/ },
+      { by: [pressFirst(/^Switch 99/), pressFirst('„Switch“ verdoppeln')], says: /zu 99,84.% verfügbar/ },
       {
-        by: [press(/Dual Node/), press(/^parallel.*β/), press(/Ausfallen lassen/)],
+        by: [pressFirst(/Dual Node/), pressFirst(/^parallel.*β/), pressFirst(/Ausfallen lassen/)],
         says: /Anteil der Ausfälle trifft alle/,
         isScanned: true,
       },
@@ -49,24 +49,27 @@ export const AVAILABILITY_VISITS: Record<string, Visit> = {
   wager: {
     address: '/getting-started/arriving/',
     states: [
-      { by: [press('Wette abgeben')], says: /fehlen noch 2 Schätzungen/ },
+      { by: [pressFirst('Wette abgeben')], says: /fehlen noch 2 Schätzungen/ },
       {
-        by: [write(/Ausfallzeit/, '3 min'), write(/Datenverlust/, '0'), press('Wette abgeben')],
+        by: [write(/Ausfallzeit/, '3 min'), write(/Datenverlust/, '0'), pressFirst('Wette abgeben')],
         says: /3.min.42.s.*Ihre Wette: 3.min/,
         isScanned: true,
       },
     ],
   },
-  'spof-stages': inLesson([press('Fail Switch'), key('checkbox', 'Second UPS')], 'failure found: 1 of 2'),
-  'spof-dual-node': embedded([press('Fail PMX1')], 'HA restarts VM 100 on PMX2'),
+  'spof-stages': inLesson(
+    [pressFirst('Fail Switch'), key('checkbox', 'Second UPS')],
+    'failure found: 1 of 2',
+  ),
+  'spof-dual-node': embedded([pressFirst('Fail PMX1')], 'HA restarts VM 100 on PMX2'),
   plan: embedded([write('Number of VMs', '300')], 'more than the planner can size'),
   'choose-stages': inLesson([choose('Data loss (RPO)', '0')], 'This takes three servers'),
-  'choose-storage': embedded([press('Data centre')], 'This takes three servers'),
+  'choose-storage': embedded([pressFirst('Data centre')], 'This takes three servers'),
   arena: {
     lang: 'de',
     isTall: true,
     states: [{ by: [choose('Szenario', 'F4')], says: /3.min.42.s/ }],
   },
-  'arena-faults': embedded([press('Add a fault')], 'Fault 2'),
-  years: embedded([press('Simulate 1,000 years'), cancelAfterFirstYears], 'Cancelled.'),
+  'arena-faults': embedded([pressFirst('Add a fault')], 'Fault 2'),
+  years: embedded([pressFirst('Simulate 1,000 years'), cancelAfterFirstYears], 'Cancelled.'),
 };

@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
 import { recordAnnouncements } from '../support/announcements.ts';
+import { button } from '../support/buttons.ts';
 import { keyboard } from '../support/input-device.ts';
 import { test } from '../support/test.ts';
 import { expectStageFits, openWidget, waitForWidget } from '../support/widgets.ts';
@@ -11,7 +12,7 @@ const ID = 'expansion-game';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-const button = (page, name) => page.locator('.widget').getByRole('button', { name: new RegExp(`^${name}`) });
+const toolButton = (page, start) => button(page.locator('.widget'), new RegExp(`^${start}`));
 const clipboardOf = (page) => () => page.evaluate(() => navigator.clipboard.readText());
 const partsOf = (tool) => ({
   facts: tool.locator('.pool-facts'),
@@ -37,13 +38,13 @@ async function dragByMouse(from, to) {
 
 test('a dragged disk is attached, or refused and then forced in', async ({ page }) => {
   const tool = await openWidget(page, TOOL, ID);
-  await dragByMouse(button(page, 'sdd'), button(page, 'attach to raidz1-0'));
+  await dragByMouse(toolButton(page, 'sdd'), toolButton(page, 'attach to raidz1-0'));
   await expect(partsOf(tool).commands).toContainText(/zpool attach .*tank raidz1-0 sdd/);
-  await button(page, 'Cancel').click();
-  await dragByMouse(button(page, 'sdd'), button(page, 'add as'));
+  await toolButton(page, 'Cancel').click();
+  await dragByMouse(toolButton(page, 'sdd'), toolButton(page, 'add as'));
   await expect(tool.locator('samp')).toContainText('pool uses raidz and new vdev is disk');
   await tool.getByLabel('Force (-f)').check();
-  await button(page, 'Continue with').click();
+  await toolButton(page, 'Continue with').click();
   await expect(page).toHaveURL(/add\.-f/);
 });
 
@@ -54,9 +55,9 @@ test('the keyboard alone expands a pool, keeps the focus, and the result is anno
   const tool = await openWidget(page, TOOL, ID);
   const focused = tool.locator(':focus');
   await tool.locator('.pool-sentence').getByLabel('Type').focus();
-  await device.press(button(page, 'Add one disk'));
+  await device.press(toolButton(page, 'Add one disk'));
   await expect.poll(() => spoken.at(-1)).toMatch(/spread over 4 disks.*Usable: 7\.85 → .*Reversible: No/);
-  await device.press(button(page, 'Copy$'));
+  await device.press(toolButton(page, 'Copy$'));
   await expect
     .poll(clipboardOf(page))
     .toMatch(/^zpool set feature@raidz_expansion=enabled tank.*zpool attach -w tank raidz1-0 sdd$/s);
@@ -70,7 +71,7 @@ test('the keyboard alone expands a pool, keeps the focus, and the result is anno
     ['Try 12 puzzles', 'All your data is on one disk'],
     ['Back to your pool', 'The layout that you want'],
   ]) {
-    await button(page, name).press('Space');
+    await toolButton(page, name).press('Space');
     await expect(tool.getByText(shown).first()).toBeVisible();
     await expect(focused, `the focus after “${name}”`).toHaveCount(1);
     if (!isScanned) continue;
@@ -121,12 +122,12 @@ test('the blocks move to their new disks, except with reduced motion', async ({ 
   });
   const count = () => started.evaluate(({ length }) => length);
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await button(page, 'Swap in larger disks').click();
+  await toolButton(page, 'Swap in larger disks').click();
   await expect(partsOf(tool).commands).toContainText('zpool replace');
   expect(await count()).toBe(0);
   expect(await tool.evaluate((element) => element.getAnimations({ subtree: true }).length)).toBe(0);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await button(page, 'Add one disk').click();
+  await toolButton(page, 'Add one disk').click();
   await expect.poll(count).toBeGreaterThan(0);
 });
 
@@ -168,19 +169,19 @@ async function dragByFinger(from, to) {
 
 async function expectSolved(page, run): Promise<void> {
   await expect(page.locator('.pool-commands code')).toContainText(/zpool attach .*tank sda sdb/);
-  await run(button(page, 'Run'));
+  await run(toolButton(page, 'Run'));
   await expect(page.locator('.pool-feedback')).toContainText('Solved in the fewest moves');
 }
 
 const PUZZLE = `${TOOL}#?${ID}=level:protect`;
-const endsOf = (page) => [button(page, 'sdb'), button(page, 'attach to sda')];
+const endsOf = (page) => [toolButton(page, 'sdb'), toolButton(page, 'attach to sda')];
 
 test('a puzzle is solved by keyboard', async ({ page }) => {
   const tool = await openWidget(page, PUZZLE, ID);
   const device = keyboard(page);
   await tool.getByLabel('Puzzle', { exact: true }).focus();
   for (const end of endsOf(page)) await device.press(end);
-  await expect(button(page, 'Run')).toBeFocused();
+  await expect(toolButton(page, 'Run')).toBeFocused();
   await expectSolved(page, device.press);
 });
 

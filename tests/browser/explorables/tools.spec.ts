@@ -1,4 +1,5 @@
 import { expect } from '@playwright/test';
+import { button } from '../support/buttons.ts';
 import { test } from '../support/test.ts';
 import { openWidget, waitForWidget } from '../support/widgets.ts';
 
@@ -19,7 +20,7 @@ test('each tool is linked from the tools’ page and opens with its result in vi
 
 test('the pool tools pass the pool on in both directions', async ({ page }) => {
   const openTool = async (name: string, id: string): Promise<void> => {
-    const menu = page.getByRole('button', { name: 'Menu', exact: true });
+    const menu = button(page, 'Menu');
     if (await menu.isVisible()) await menu.click();
     await page.getByRole('navigation').getByRole('link', { name }).click();
     await waitForWidget(page, id);

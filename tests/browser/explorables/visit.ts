@@ -23,7 +23,7 @@ export interface Visit {
   readonly states: readonly State[];
 }
 
-export const press =
+export const pressFirst =
   (name: string | RegExp): Action =>
   (widget) =>
     widget.getByRole('button', { name }).first().press('Enter');
@@ -43,7 +43,7 @@ export const choose =
   (widget) =>
     widget.getByRole('combobox', { name: label }).selectOption(value);
 
-export const showMore = press(/^(More controls|Weitere Einstellungen)$/);
+export const showMore = pressFirst(/^(More controls|Weitere Einstellungen)$/);
 
 /** Opens a link with these settings. */
 export const link =

@@ -1,25 +1,25 @@
-import { choose, embedded, inLesson, key, link, press, showMore, type Visit } from './visit.ts';
+import { choose, embedded, inLesson, key, link, pressFirst, showMore, type Visit } from './visit.ts';
 
 export const ZFS_VISITS: Record<string, Visit> = {
   'storage-layers': inLesson([key('radio', 'Lost write', 'ArrowUp')], 'The disk reports the error itself'),
   'bit-flip-mirror': inLesson(
-    [press('An error'), press('Flip a bit on sda'), press('Read the balance')],
+    [pressFirst('An error'), pressFirst('Flip a bit on sda'), pressFirst('Read the balance')],
     'returns 9000 without checking it',
   ),
   'bit-flip-tree': inLesson(
-    [showMore, choose('Pool', 'single'), press(/Damage block D/), press('Run scrub')],
+    [showMore, choose('Pool', 'single'), pressFirst(/Damage block D/), pressFirst('Run scrub')],
     'A block on the path to D has no valid copy.',
   ),
   'power-cut-stripe': inLesson(
-    [press('Start the write'), press('Pull the plug'), press(/Fail disk: D₃/)],
+    [pressFirst('Start the write'), pressFirst('Pull the plug'), pressFirst(/Fail disk: D₃/)],
     'RAID-5 computes 4 instead of 8',
   ),
   'power-cut-txg': inLesson(
-    [press(/Uberblock half written/), press('Pull the plug')],
+    [pressFirst(/Uberblock half written/), pressFirst('Pull the plug')],
     'uses the previous one.',
   ),
   'rebuild-risk': inLesson(
-    [press('Fail a disk'), key('slider', 'Read errors', 'ArrowRight')],
+    [pressFirst('Fail a disk'), key('slider', 'Read errors', 'ArrowRight')],
     'the risk of a read error at 17.5',
   ),
   'shared-blocks-snapshots': inLesson(
@@ -31,7 +31,7 @@ export const ZFS_VISITS: Record<string, Visit> = {
       /Take snapshot$/,
       /Clone$/,
       /Send to PMX2$/,
-    ].map(press),
+    ].map(pressFirst),
     'sends only the blocks written since @1 (transaction group 1): F',
   ),
   'shared-blocks-pool': inLesson(
@@ -77,7 +77,7 @@ export const ZFS_VISITS: Record<string, Visit> = {
       { by: [link('moves:attach.tank.sda.sdb')], says: /Gelöst/, isScanned: true },
     ],
   },
-  'pool-growth': embedded([press(/^Swap in larger disks/)], 'zpool replace'),
+  'pool-growth': embedded([pressFirst(/^Swap in larger disks/)], 'zpool replace'),
   'from-a-to-b': {
     lang: 'de',
     isTall: true,

@@ -1,6 +1,7 @@
 /** A page object for the English web interface. It checks the layout of each page and dialog. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { expectNoViolations } from './accessibility.ts';
+import { button } from './buttons.ts';
 import { fill, type InputDevice } from './input-device.ts';
 
 type Name = string | RegExp;
@@ -63,9 +64,9 @@ export class Admin {
     await expect(this.tasks.getByRole('columnheader', { name: 'Description' })).toBeInViewport(FULLY_VISIBLE);
   }
 
-  async press(toolbar: string, name: string): Promise<void> {
+  async pressInToolbar(toolbar: string, name: string): Promise<void> {
     const tools = this.page.getByRole('toolbar', { name: toolbar, exact: true });
-    await this.input.press(tools.getByRole('button', { name, exact: true }));
+    await this.input.press(button(tools, name));
   }
 
   async fill(name: Name, text: string): Promise<void> {
@@ -82,9 +83,9 @@ export class Admin {
 
   /** Presses a button of the dialog, which must be in view without scrolling. */
   async submit(name: string): Promise<void> {
-    const button = this.field('button', name);
-    await expect(button).toBeInViewport(FULLY_VISIBLE);
-    await this.input.press(button);
+    const control = this.field('button', name);
+    await expect(control).toBeInViewport(FULLY_VISIBLE);
+    await this.input.press(control);
   }
 
   async expectCommand(line: string): Promise<void> {

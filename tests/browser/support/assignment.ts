@@ -4,6 +4,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { byKey } from '#course/quiz/local-bank.ts';
 import type { LocalQuestion } from '#course/quiz/local-question.ts';
 import { localBank } from '#site/quizzes/bank.ts';
+import { press } from './buttons.ts';
 
 /** A file in the form that `setInputFiles` accepts. */
 export interface SavedFile {
@@ -38,7 +39,7 @@ export async function compose(page: Page, title: string, picks: readonly Pick[])
     await page.getByRole('radio', { name: kind, exact: true }).check();
     for (const [name, value] of Object.entries(selects))
       await page.getByRole('combobox', { name, exact: true }).selectOption(value);
-    await page.getByRole('button', { name: 'Add', exact: true }).press('Enter');
+    await press(page, 'Add');
     await expect(tasksOf(page)).toHaveCount(count + 1);
   }
 }
@@ -99,7 +100,7 @@ export async function answerQuestion(page: Page, question: LocalQuestion, isRigh
 export async function answerQuiz(page: Page, questions: readonly LocalQuestion[], wrong = 0): Promise<void> {
   for (const [at, question] of questions.entries()) {
     await answerQuestion(page, question, at >= wrong);
-    await page.getByRole('button', { name: /^(Next question|Show result)$/ }).press('Enter');
+    await press(page, /^(Next question|Show result)$/);
   }
   await page.getByRole('link', { name: 'Continue with the assignment' }).press('Enter');
 }

@@ -2,6 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import type { Step } from '#course/exercise/exercise.ts';
 import type { Phase } from '#widgets/activities/demo/model.ts';
+import { button } from './buttons.ts';
 
 export async function expectStep(page: Page, id: string, phase: Phase): Promise<void> {
   await page.locator(`.demo[data-step="${id}"][data-phase="${phase}"]`).waitFor();
@@ -35,6 +36,8 @@ export function resumeDemoClock(page: Page): Promise<void> {
   });
 }
 
+export const demoButton = (page: Page, name: string) => button(page.locator('#live-demo'), name);
+
 /** The demo's picture. Its name describes the servers and the shop. */
 export const shopPicture = (page: Page) => page.locator('#live-demo .demo-picture > svg');
 
@@ -56,7 +59,7 @@ export async function enterInDemo(page: Page, line: string): Promise<void> {
 /** Jumps to a step of the demo. `name` is the step's number and title. */
 export async function jumpToStep(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: 'Jump to step' }).click();
-  await page.getByRole('button', { name, exact: true }).click();
+  await button(page, name).click();
 }
 
 /** Clicks the start of a step on the seek bar. `answer` deals with a question about the viewer's changes. */

@@ -92,10 +92,10 @@ export class LabDriver {
 
   async #pressFault(step: Step, fault: Fault): Promise<void> {
     const button = step.buttons.find((one) => JSON.stringify(one.fault) === JSON.stringify(fault));
-    await this.#press(button?.label ?? 'no button');
+    await this.#reachAndEnter(button?.label ?? 'no button');
   }
 
-  async #press(name: string): Promise<void> {
+  async #reachAndEnter(name: string): Promise<void> {
     await this.#reach(this.#frame.getByRole('button', { name, exact: true }));
     await this.#page.keyboard.press('Enter');
   }
@@ -171,8 +171,8 @@ export class LabDriver {
   /** Copies and returns the link that restores the lab's current state. */
   async link(): Promise<string> {
     await this.#page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-    await this.#press('Weitere Aktionen');
-    await this.#press('Link kopieren');
+    await this.#reachAndEnter('Weitere Aktionen');
+    await this.#reachAndEnter('Link kopieren');
     await expect(this.#frame.getByText('Link kopiert')).toBeVisible();
     await this.#page.keyboard.press('Escape');
     return this.#page.evaluate(() => navigator.clipboard.readText());

@@ -1,5 +1,6 @@
 /** Helpers that operate the English exercise maker as a trainer does. */
 import { expect, type Page } from '@playwright/test';
+import { button } from './buttons.ts';
 import { expectPictureReady } from './workbench.ts';
 
 /** The sample drill. A learner solves it by typing `solution` on `host`. */
@@ -13,10 +14,6 @@ export const DRILL = {
 } as const;
 
 export const taskPaneOf = (page: Page) => page.locator('.maker-guide');
-
-async function pressInTaskPane(page: Page, name: string): Promise<void> {
-  await taskPaneOf(page).getByRole('button', { name, exact: true }).click();
-}
 
 /** Types a command into the plain terminal and waits until it has finished. */
 export async function typeCommand(page: Page, line: string): Promise<void> {
@@ -39,14 +36,14 @@ export async function recordDrill(page: Page): Promise<string> {
   const taskPane = taskPaneOf(page);
   await openMakeExercise(page);
   await typeCommand(page, DRILL.fault);
-  await pressInTaskPane(page, 'Mark the start');
+  await button(taskPane, 'Mark the start').click();
   await typeCommand(page, DRILL.solution);
-  await pressInTaskPane(page, 'Choose the goals');
+  await button(taskPane, 'Choose the goals').click();
   await expect(taskPane.getByRole('checkbox', { name: DRILL.goal })).toBeChecked();
-  await pressInTaskPane(page, 'Write the task');
+  await button(taskPane, 'Write the task').click();
   await taskPane.getByLabel('Title', { exact: true }).fill(DRILL.title);
   await taskPane.getByLabel('Task', { exact: true }).fill(DRILL.task);
   await taskPane.getByText('Drill', { exact: true }).click();
-  await pressInTaskPane(page, 'Check the exercise');
+  await button(taskPane, 'Check the exercise').click();
   return taskPane.getByLabel('Link for learners').inputValue();
 }

@@ -1,6 +1,7 @@
 /** Browser test helpers for the trainer's results page, in either language. */
 import { readFile } from 'node:fs/promises';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { press } from './buttons.ts';
 
 export interface NamedText {
   readonly name: string;
@@ -64,6 +65,6 @@ export function resultButton(page: Page, name: string, task: number): Locator {
 
 export async function exportCsv(page: Page): Promise<string> {
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: /CSV/ }).press('Enter');
+  await press(page, /CSV/);
   return readFile(await (await download).path(), 'utf8');
 }

@@ -1,8 +1,9 @@
 import { expect, type Locator, type Page } from '@playwright/test';
+import { button } from './buttons.ts';
 
 export async function openMenu(within: Page | Locator): Promise<void> {
-  const button = within.locator('.wb-menu > button');
-  if ((await button.getAttribute('aria-expanded')) !== 'true') await button.click();
+  const toggle = within.locator('.wb-menu > button');
+  if ((await toggle.getAttribute('aria-expanded')) !== 'true') await toggle.click();
 }
 
 export async function chooseInMenu(within: Page | Locator, name: string | RegExp): Promise<void> {
@@ -17,13 +18,13 @@ export async function agreeToDiscard(page: Page): Promise<void> {
 
 /** One of the work area's tabs that precede those of the web interfaces. */
 export function paneTab(within: Page | Locator, name: 'Cluster' | 'Pool' | 'Terminal'): Locator {
-  return within.locator('.browser-tabs').getByRole('button', { name, exact: true });
+  return button(within.locator('.browser-tabs'), name);
 }
 
 /** Opens the clock's menu of a guided page. */
 async function clockMenu(within: Page | Locator): Promise<Locator> {
-  const button = within.locator('.wb-time > button');
-  if ((await button.getAttribute('aria-expanded')) !== 'true') await button.click();
+  const toggle = within.locator('.wb-time > button');
+  if ((await toggle.getAttribute('aria-expanded')) !== 'true') await toggle.click();
   return within.locator('.wb-time .menu-items');
 }
 

@@ -9,19 +9,19 @@ import {
   share,
   tasksOf,
 } from '../support/assignment.ts';
+import { button, press } from '../support/buttons.ts';
 import { test } from '../support/test.ts';
 
 const TITLE = 'Day 1 <img src=x>';
 
 test('an assignment is composed, worked through and handed in by keyboard', async ({ page }) => {
-  const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
   await page.goto('/en/trainer/assignment/');
   await compose(page, TITLE, [['Quiz', { 'Part of the course': 'M2' }], ['Lesson'], ['Drill'], ['Exam']]);
-  await button(/^Move down: Quiz/).press('Enter');
-  await expect(button(/^Move down: Quiz/)).toBeFocused();
-  await button(/^Remove: .*case/).press('Enter');
-  await button('Remove the task').press('Enter');
-  await expect(button('Remove: Written exam')).toBeFocused();
+  await press(page, /^Move down: Quiz/);
+  await expect(button(page, /^Move down: Quiz/)).toBeFocused();
+  await press(page, /^Remove: .*case/);
+  await press(page, 'Remove the task');
+  await expect(button(page, 'Remove: Written exam')).toBeFocused();
   await page.reload();
   await expect(tasksOf(page)).toHaveText([/Lesson/, /Quiz/, /Exam/]);
   await expectNoViolations(page, { state: 'composer' });
@@ -38,15 +38,15 @@ test('an assignment is composed, worked through and handed in by keyboard', asyn
   await answerQuestion(page, first, false);
   await page.reload();
   await expect(page.locator('form.question')).toHaveAttribute('data-verdict', 'wrong');
-  await button('Next question').press('Enter');
+  await press(page, 'Next question');
   await answerQuiz(page, others, others.length - 1);
   await expect(tasksOf(page).nth(1)).toHaveText(/1 of \d+ correct\. To pass.*Not passed$/);
   await expect(page.getByText('You have not passed task 2.')).toBeVisible();
   await expect(page.getByText('Task 3 is unfinished')).toBeVisible();
 
   await page.getByRole('link', { name: 'Start: Written exam' }).press('Enter');
-  await button('Submit').press('Enter');
-  await button('Submit now').press('Enter');
+  await press(page, 'Submit');
+  await press(page, 'Submit now');
   await expect(page.getByText('0 of 40 correct')).toBeVisible();
   await expect(page.getByText(/^To pass, you need \d+\s% overall and \d+\s%/)).toBeVisible();
   await page.goBack();
@@ -59,12 +59,12 @@ test('an assignment is composed, worked through and handed in by keyboard', asyn
   await expectNoSidewaysScroll(page);
   await expectNoViolations(page, { state: 'assignment' });
 
-  await button('All assignments').press('Enter');
+  await press(page, 'All assignments');
   await page.locator('input[type=file]').setInputFiles([saved, file]);
   await expect(page.getByText('This is a hand-in.')).toBeVisible();
   await expect(page.getByText('You have opened this assignment before.')).toBeVisible();
-  await button(TITLE).press('Enter');
-  await button('Remove this assignment').press('Enter');
-  await button('Remove').press('Enter');
+  await press(page, TITLE);
+  await press(page, 'Remove this assignment');
+  await press(page, 'Remove');
   await expect(page.getByText('You have no assignments yet.')).toBeVisible();
 });

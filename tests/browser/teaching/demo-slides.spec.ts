@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import { loadExercise } from '#site/exercises/index.ts';
 import { expectNoViolations } from '../support/accessibility.ts';
+import { button } from '../support/buttons.ts';
 import { currentSlide, openBothViews } from '../support/deck.ts';
 import {
   enterInDemo,
@@ -61,7 +62,7 @@ test('the short talk starts at its cue, lets the speaker experiment and return, 
   await expect(speaker.locator('.slide-demo-notes')).toBeInViewport({ ratio: 0.5 });
   const measured = await audience.locator('.demo-measured').allTextContents();
   expect(measured).toHaveLength(2);
-  await speaker.getByRole('button', { name: 'Next', exact: true }).focus();
+  await button(speaker, 'Next').focus();
   await speaker.keyboard.press('End');
   await expect(currentSlide(audience)).toHaveId('slide-16');
   await audience.reload();
@@ -102,7 +103,7 @@ test('both windows show the clicked demo and the speaker’s own clicks, and onl
   await expect(audience.locator('.pve tr[data-highlight]')).toContainText('PMX2');
   await expectNoViolations(speaker, { bothThemes: false });
 
-  await speaker.getByRole('button', { name: 'Type', exact: true }).click();
+  await button(speaker, 'Type').click();
   await expect(currentSlide(audience).locator('.term-log')).toContainText('PMX2 (local)');
 });
 

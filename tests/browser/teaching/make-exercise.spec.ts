@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
+import { press } from '../support/buttons.ts';
 import { DRILL, taskPaneOf, typeCommand } from '../support/make-exercise.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
 import { test } from '../support/test.ts';
@@ -15,11 +16,6 @@ test('a run from the sandbox becomes a draft that survives a language switch, an
 }) => {
   const complaints = collectPageErrors(page);
   const taskPane = taskPaneOf(page);
-  const press = async (name: string) => {
-    const button = taskPane.getByRole('button', { name, exact: true });
-    await expect(button).toBeEnabled();
-    await button.press('Enter');
-  };
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/en/sandbox/');
   await waitForWidget(page, 'sandbox');
@@ -32,12 +28,12 @@ test('a run from the sandbox becomes a draft that survives a language switch, an
     .getByLabel('The exercise starts')
     .selectOption({ label: `before action 2: PMX1# ${DRILL.solution}` });
   await expectNoViolations(page, { within: '.maker-guide', state: 'start', bothThemes: false });
-  await press('Mark the start');
+  await press(taskPane, 'Mark the start');
   await expect(taskPane.getByRole('heading')).toBeFocused();
-  await press('Choose the goals');
+  await press(taskPane, 'Choose the goals');
   await expect(taskPane.getByRole('checkbox', { name: DRILL.goal })).toBeChecked();
   await expectNoViolations(page, { within: '.maker-guide', state: 'goals', bothThemes: false });
-  await press('Write the task');
+  await press(taskPane, 'Write the task');
   await taskPane.getByLabel('Title', { exact: true }).fill('<b>{x}</b>: "a"');
   await taskPane.getByLabel('Goal 1 in your own words').fill('<i>Web</i> answers');
   await expectNoViolations(page, { within: '.maker-guide', state: 'texts' });
@@ -45,18 +41,18 @@ test('a run from the sandbox becomes a draft that survives a language switch, an
   await page.getByRole('link', { name: 'Deutsch' }).first().click();
   await expect(taskPane.getByLabel('Ziel 1 in eigenen Worten')).toHaveValue('<i>Web</i> answers');
   await taskPane.getByLabel('Aufgabe', { exact: true }).fill('Reparieren Sie es.');
-  await press('Übung prüfen');
+  await press(taskPane, 'Übung prüfen');
   await expect(page.locator('.maker-name')).toHaveText('<b>{x}</b>: "a"');
   await expectNoViolations(page, { state: 'shared' });
   const download = page.waitForEvent('download');
-  await press('Datei speichern');
+  await press(taskPane, 'Datei speichern');
   expect(readFileSync(await (await download).path(), 'utf8')).toContain('<i>Web</i> answers');
   await page.setViewportSize({ width: 320, height: 700 });
   await expectNoSidewaysScroll(page);
 
   await page.setViewportSize({ width: 1366, height: 768 });
   const link = await taskPane.getByLabel('Link für Teilnehmer').inputValue();
-  await press('Diese Übung ändern');
+  await press(taskPane, 'Diese Übung ändern');
   await chooseInMenu(page, 'Zurücksetzen');
   await page.getByRole('dialog').getByRole('button', { name: 'Abbrechen' }).click();
   await expect(taskPane.getByLabel('Titel', { exact: true })).toHaveValue('<b>{x}</b>: "a"');

@@ -1,17 +1,16 @@
 /** A presenter edits a custom deck, records a demo for it, and presents it on an intranet address without TLS. */
-import { expect, type Page } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { packFile } from '#course/files/packed.ts';
 import { INTRANET_HOST } from '#tools/browser/chromium.ts';
 import { SHARED_DRILL } from '../../unit/course/exercise/shared-files.ts';
 import { MARKUP, PICTURE, SHORT_DECK } from '../../unit/presenter/short-deck.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
+import { button } from '../support/buttons.ts';
 import { currentSlide, OWN_DECK, openBothViews, saveDeck } from '../support/deck.ts';
 import { expectStep, finishStep, shopPicture, takeOver } from '../support/demo.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
 import { test } from '../support/test.ts';
 import { agreeToDiscard, chooseInMenu, expectPictureReady } from '../support/workbench.ts';
-
-const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 
 test('the builder shows a reworded point on its slide, and warns if it is too long', async ({ page }) => {
   await page.goto('/en/presenter/builder/');

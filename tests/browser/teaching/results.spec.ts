@@ -5,6 +5,7 @@ import { type TaskWork, writeHandIn } from '#course/assignment/hand-in.ts';
 import { handInOf } from '../../unit/course/assignment/class-results.ts';
 import { SHARED_DRILL } from '../../unit/course/exercise/shared-files.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
+import { press } from '../support/buttons.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
 import {
   dropFiles,
@@ -69,7 +70,7 @@ test('hand-ins are graded, opened and exported, and nothing is stored', async ({
   await waitForGrading(page, 3);
   await expect(page.locator('.results-table').getByText('Same name')).toHaveCount(2);
   await expectNoViolations(page, { state: 'table' });
-  await page.getByRole('button', { name: /^Remove the hand-in of jürgen/ }).press('Enter');
+  await press(page, /^Remove the hand-in of jürgen/);
   await page.getByRole('dialog').getByRole('button', { name: 'Remove' }).press('Enter');
   await waitForGrading(page, 2);
   expect(await readTable(page)).toMatchObject([

@@ -3,6 +3,7 @@ import { expect } from '@playwright/test';
 import { packFile } from '#course/files/packed.ts';
 import { SHARED_DRILL, SHARED_PAPER_LAB } from '../../unit/course/exercise/shared-files.ts';
 import { expectNoViolations } from '../support/accessibility.ts';
+import { press } from '../support/buttons.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
 import { goToNextStep } from '../support/task-pane.ts';
 import { test } from '../support/test.ts';
@@ -10,7 +11,6 @@ import { changeLanguage } from '../support/workbench.ts';
 
 test('a shared drill is opened, solved by keyboard and saved', async ({ page }) => {
   const complaints = collectPageErrors(page);
-  const press = (name: string) => page.getByRole('button', { name, exact: true }).press('Enter');
   const choose = (text: string) =>
     page
       .locator('[type=file]')
@@ -30,7 +30,7 @@ test('a shared drill is opened, solved by keyboard and saved', async ({ page }) 
   await expect(page.getByRole('button', { name: /erledigen|PMX2 einschalten/ })).toHaveCount(0);
   await expectNoViolations(page, { state: 'drill', bothThemes: false });
   await page.locator('.room li', { hasText: 'PMX2' }).getByRole('button').first().press('Enter');
-  await press('Einschalten');
+  await press(page, 'Einschalten');
   await goToNextStep(page);
   await expect(page.locator('.played-harms')).toContainText('Bestanden');
   await expect(page.locator('.guide h2')).not.toHaveAttribute('lang');

@@ -118,22 +118,22 @@ test('the clicker steps through a widget in both windows, after a reload and bac
   const audience = await context.newPage();
   await openDeck(speaker, '/en/presenter/modules/?deck=M10&view=speaker#slide-ceph-write');
   await openDeck(audience, '/en/presenter/modules/?deck=M10&view=audience#slide-ceph-write');
-  const press = async (key: string, step: number) => {
+  const stepWithKey = async (key: string, step: number) => {
     await speaker.keyboard.press(key);
     for (const window of [speaker, audience])
       await expect(currentSlide(window).locator('[aria-current=step]')).toHaveText(String(step));
   };
   await expect(currentSlide(speaker).locator('astro-island[ssr]')).toHaveCount(0);
-  for (const step of [2, 3]) await press('PageDown', step);
+  for (const step of [2, 3]) await stepWithKey('PageDown', step);
   for (const window of [audience, speaker]) {
     await window.reload();
     await expect(currentSlide(window).locator('[aria-current=step]')).toHaveText('3');
     await expect(window.locator('.stage')).toBeAttached();
   }
-  for (const step of [4, 5]) await press('ArrowRight', step);
+  for (const step of [4, 5]) await stepWithKey('ArrowRight', step);
   await speaker.keyboard.press('PageDown');
   await expect(currentSlide(audience)).toHaveId('slide-ceph-terms');
-  for (const step of [5, 4]) await press('PageUp', step);
+  for (const step of [5, 4]) await stepWithKey('PageUp', step);
 });
 
 test('a question is copied for a poll, played in both windows, and answered on a phone', async ({
