@@ -39,6 +39,8 @@ test('a VM is started from its context menu with the keyboard', async ({ page })
   await expect(machine).toBeVisible();
 
   await tabTo(page, page.getByRole('tree'), 'Shift+Tab');
+  // The tree joins typed characters only if their events are close in time.
+  await page.evaluate(() => Reflect.defineProperty(KeyboardEvent.prototype, 'timeStamp', { value: 0 }));
   await page.keyboard.type('200');
   await expect(machine).toHaveAttribute('aria-selected', 'true');
   await page.keyboard.press('Shift+F10');

@@ -2,6 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { RETRY_AFTER_MS } from '#tools/browser/time-limits.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { stopPageClock } from './support/clock.ts';
 import {
   demoButton,
   enterInDemo,
@@ -10,7 +11,6 @@ import {
   isFullScreen,
   seekToStep,
   shopPicture,
-  stopDemoClock,
   takeOver,
 } from './support/demo.ts';
 import { test } from './support/test.ts';
@@ -47,6 +47,7 @@ test('the running shop is there before any script has loaded, and Play pulls its
   await page.setViewportSize({ width: 320, height: 640 });
   await expectNoSidewaysScroll(page);
   await expect(opening(page)).toBeInViewport({ ratio: 1 });
+  await stopPageClock(page, '.demo-picture > svg[aria-label^="PMX1, No power, Shop is closed"]');
   await opening(page).press('Enter');
   await expect(demoButton(page, 'Pause')).toBeFocused();
   await expect(shopPicture(page)).toHaveAccessibleName(/^PMX1, No power, Shop is closed/);
@@ -78,7 +79,7 @@ test('a lesson’s demo plays from its first step, even if Play is pressed befor
   await page.goto('/en/live-demo/failure/#live-demo', { waitUntil: 'commit' });
   await expect(shopPicture(page)).toBeInViewport();
   await opening(page).press('Enter');
-  await stopDemoClock(page);
+  await stopPageClock(page);
   release();
   await expect(page.locator('.demo-player')).toHaveAttribute('data-state', 'playing');
   await expect(page.locator('.demo')).toHaveAttribute('data-step', 'arm');
@@ -106,6 +107,8 @@ test('a link to any other position shows a placeholder until its cluster is ther
   page,
   network,
 }) => {
+  // With the programs, the demo would soon replay the step instead of waiting for it.
+  await network.hold('**/programs.*.js');
   const releaseStep = await network.hold('**/demo-steps/**/type-*');
   const releaseScripts = await network.hold('**/*.js');
   await page.goto('/en/demo/#live-demo?live-demo=step:plug,version:whole', { waitUntil: 'commit' });

@@ -2,6 +2,7 @@ import { expect, type Page } from '@playwright/test';
 import { loadExercise } from '#site/exercises/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { press } from './support/buttons.ts';
+import { resumePageClock, stopPageClock } from './support/clock.ts';
 import {
   demoButton,
   enterInDemo,
@@ -120,6 +121,7 @@ test('the demo plays by clicking, can be taken over in a dialog, and follows the
   await demoButton(page, 'Return to demo').click();
   await expectStep(page, 'create', 'ready');
 
+  await stopPageClock(page, '.pve [role=dialog] input', 'pve-cluster');
   await demoButton(page, 'Run step').click();
   const dialog = demo(page).getByRole('dialog');
   const name = dialog.getByLabel('Cluster Name');
@@ -127,6 +129,7 @@ test('the demo plays by clicking, can be taken over in a dialog, and follows the
   await expect(demo(page).locator('.pve-pointer')).toBeVisible();
   await expect(demoButton(page, 'Skip to result')).toBeFocused();
   await name.fill('mine');
+  await resumePageClock(page);
   await expect(page.locator('.demo-notice')).toContainText('manual control');
   await expect(demo(page).locator('.pve-pointer')).toBeHidden();
   await demoButton(page, 'Return to demo').click();

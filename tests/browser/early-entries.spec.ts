@@ -1,5 +1,6 @@
 /** Input in a widget before its script has loaded. */
 import { expect, type Page } from '@playwright/test';
+import { keepJobsRunning } from './support/clock.ts';
 import type { Network } from './support/network.ts';
 import { test } from './support/test.ts';
 import { expandSection } from './support/widgets.ts';
@@ -69,6 +70,7 @@ test('a simulation of 1,000 years started before hydration runs', async ({ page,
   const hydrate = await openUnhydrated(page, network, '/en/stages/same-faults/');
   await page.locator('.in-depth > summary').click();
   const begin = page.getByRole('button', { name: 'Simulate 1,000 years' });
+  await keepJobsRunning(page);
   await begin.click();
   hydrate();
   await expect(page.getByText('The simulation is running.')).toBeVisible();

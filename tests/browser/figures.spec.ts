@@ -17,11 +17,11 @@ async function openFigure(page: Page, view: string): Promise<Locator> {
   return reach(page.locator(`#figure-quorum-${view}`));
 }
 
-/** Whether the picture changes within half a second. */
+/** Whether the picture changes within 30 frames. */
 function isMoving(figure: Locator): Promise<boolean> {
   return figure.locator('.live-stages').evaluate(async (stages) => {
     const before = stages.innerHTML;
-    await new Promise((resolve) => setTimeout(resolve, 500));
+    for (let frame = 0; frame < 30; frame++) await new Promise(requestAnimationFrame);
     return stages.innerHTML !== before;
   });
 }

@@ -1,4 +1,5 @@
 import { expect } from '@playwright/test';
+import { stopReadingTime } from './support/clock.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
 
@@ -12,6 +13,7 @@ for (const storage of ['full', 'denied']) {
       if (kind === 'full') Storage.prototype.setItem = refuse;
       else Object.defineProperty(window, 'localStorage', { get: refuse });
     }, storage);
+    await stopReadingTime(page);
     await page.goto('/en/availability/formula/');
     await page.locator('header starlight-theme-select select').selectOption('dark');
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');

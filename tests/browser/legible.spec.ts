@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { readExercise } from '#site/exercises/files.ts';
-import { expectStep, finishStep, resumeDemoClock, stopDemoClock } from './support/demo.ts';
+import { resumePageClock, stopPageClock } from './support/clock.ts';
+import { expectStep, finishStep } from './support/demo.ts';
 import { test } from './support/test.ts';
 import { sheet, tooSmall } from './support/text-sizes.ts';
 
@@ -61,9 +62,9 @@ async function startStep(page: Page, id: string): Promise<void> {
 
 async function skipToResult(page: Page, id: string): Promise<void> {
   // If the step ended between the check and the key, the key would start the next one.
-  await stopDemoClock(page);
+  await stopPageClock(page);
   if (await page.locator('.demo[data-phase="running"]').count()) await page.keyboard.press('PageDown');
-  await resumeDemoClock(page);
+  await resumePageClock(page);
   await expectStep(page, id, 'done');
 }
 
@@ -75,7 +76,7 @@ test("the clicked steps of the webinar's demo up to the failover are legible in 
   await expectStep(page, steps[0] ?? '', 'ready');
   for (const id of steps.slice(0, steps.indexOf('arm') + 1)) {
     const hasDialog = ['replicate', 'migrate-live', 'arm'].includes(id);
-    if (hasDialog) await stopDemoClock(page, '.slide[data-place="current"] .pve-form');
+    if (hasDialog) await stopPageClock(page, '.slide[data-place="current"] .pve-form');
     await startStep(page, id);
     if (hasDialog) {
       await expect(sheet(page).locator('.pve-form')).toBeVisible();

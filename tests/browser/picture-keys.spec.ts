@@ -1,7 +1,8 @@
 /** The cluster and pool pictures by keyboard. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { expectNoViolations } from './support/accessibility.ts';
-import { button } from './support/buttons.ts';
+import { button, press } from './support/buttons.ts';
+import { resumePageClock, stopPageClock } from './support/clock.ts';
 import { openFully } from './support/quiet-network.ts';
 import { test } from './support/test.ts';
 import { expectPictureReady } from './support/workbench.ts';
@@ -44,12 +45,14 @@ test('the cluster and the pool picture are one Tab stop each', async ({ page }) 
 test('the focus returns from a fault menu and follows a guest to another node', async ({ page }) => {
   await openFully(page, '/en/');
   const guestOn = (node: string) => page.locator(`button[data-part="guest ${node} 100"]`);
-  await page.getByRole('button', { name: 'Cut power: PMX1' }).press('Enter');
+  await stopPageClock(page, '[data-node=PMX1][data-power=off]');
+  await press(page, 'Cut power: PMX1');
   await expect(page.getByRole('button', { name: 'Turn on: PMX1' })).toBeFocused();
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('menuitem').first()).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(guestOn('PMX1')).toBeFocused();
+  await resumePageClock(page);
   await expect(guestOn('PMX2')).toBeFocused();
 });

@@ -21,6 +21,8 @@ async function enter(tab: Tab, word: string): Promise<void> {
 
 async function readToLabLink(tab: Tab): Promise<void> {
   await tab.open(LESSON);
+  // A lesson whose end stays in view would mark itself as read.
+  await tab.run("$('[data-mark-read]').style.display = 'none'");
   await tab.run("localStorage.setItem('quorate-terminal', 'plain')");
   await tab.run("$('a[data-lab]').scrollIntoView({ block: 'center' })");
 }

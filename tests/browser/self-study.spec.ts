@@ -36,11 +36,15 @@ async function importFile(page: Page, buffer: Buffer): Promise<void> {
   await expect(page.locator('.backup [role=status]')).toContainText('has been imported');
 }
 
-async function expectKept(page: Page): Promise<void> {
+/** `startedMs` is a time just before the exam began. Its 75 minutes may have run ever since. */
+async function expectKept(page: Page, startedMs: number): Promise<void> {
   await page.goto('/en/exam/final/');
   await expect(page.getByText('1 of 40 answered')).toBeVisible();
   await expect(page.locator('.exam-navigator [aria-current]')).toHaveAccessibleName(/: answered, flagged/);
-  await expect(page.getByRole('timer')).toHaveText(/7[45]:\d\d/);
+  const [minutes, seconds] = (await page.getByRole('timer').innerText()).split(':').map(Number);
+  const usedS = 75 * 60 - (60 * minutes + seconds);
+  expect(usedS).toBeGreaterThanOrEqual(0);
+  expect(usedS).toBeLessThanOrEqual(Math.ceil((Date.now() - startedMs) / 1000));
   await page.goto('/en/progress/');
   await expect(page.locator('[data-total=labs] strong')).toHaveText('1');
   await expect(page.locator('a[data-next-step]')).toContainText('Continue: Final exam');
@@ -58,6 +62,7 @@ test('a lab and an exam survive a closed tab, and export, delete and import', as
   await page.goto('/exam/final/');
   await expect(page.getByRole('button', { name: 'Prüfung starten' })).toBeEnabled();
   await expect(page.locator('.exam-coverage')).toContainText(/Sie haben 1 von \d+ Lektionen/);
+  const startedMs = Date.now();
   await press(page, 'Prüfung starten');
   await expect(page.locator('.question legend')).toBeFocused();
   while ((await page.locator('.question [type=radio]').count()) === 0) await press(page, 'Weiter');
@@ -68,7 +73,7 @@ test('a lab and an exam survive a closed tab, and export, delete and import', as
   await page.close({ runBeforeUnload: true });
 
   page = await context.newPage();
-  await expectKept(page);
+  await expectKept(page, startedMs);
   await expectAccessible(page);
   const download = page.waitForEvent('download');
   await press(page, 'Export');
@@ -87,7 +92,7 @@ test('a lab and an exam survive a closed tab, and export, delete and import', as
   await expect(page.locator('[data-total=labs]')).toHaveCount(0);
 
   await importFile(page, file);
-  await expectKept(page);
+  await expectKept(page, startedMs);
 });
 
 test('the practical part resumes, is graded on its cluster and ends in a certificate', async ({ page }) => {

@@ -1,5 +1,6 @@
 import { expect, type Locator } from '@playwright/test';
 import { expectNoViolations } from './support/accessibility.ts';
+import { stopReadingTime } from './support/clock.ts';
 import { test } from './support/test.ts';
 
 const LESSON = 'availability/formula/';
@@ -29,6 +30,7 @@ test('a link to a heading keeps a widget’s settings, and scrolls there', async
 test('a read lesson shows in the sidebar and on the map, leads on into the core, and can be deleted', async ({
   page,
 }) => {
+  await stopReadingTime(page);
   await page.goto(`/${LESSON}`);
   await expect(page.locator('.agenda [data-lesson="L2.1"] .read-mark')).toBeHidden();
   await page.locator('[data-mark-read] button').click();

@@ -1,6 +1,7 @@
 /** Tests work that the browser cannot store: the notice, the export, and the prompt before leaving. */
 import { expect, type Page } from '@playwright/test';
 import { exerciseDraftFile } from '#widgets/activities/make-exercise/draft.ts';
+import { stopReadingTime } from './support/clock.ts';
 import { nearlyPassedExam } from './support/exam.ts';
 import { DRILL, openMakeExercise, typeCommand } from './support/make-exercise.ts';
 import { collectPageErrors } from './support/page-errors.ts';
@@ -53,6 +54,7 @@ test('with blocked storage, pages show a notice and prompt before leaving only i
   page,
 }) => {
   await page.addInitScript(blockStorage);
+  await stopReadingTime(page);
   const notice = noticeOf(page);
   await page.goto('/en/availability/formula/');
   await notice.getByRole('button', { name: 'Dismiss' }).click();

@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test';
 import { readSite } from '#site/build/site-files.ts';
+import { resumePageClock, stopPageClock } from '../browser/support/clock.ts';
 import { collectPageErrors } from '../browser/support/page-errors.ts';
 import { chooseWidgetAction } from '../browser/support/widgets.ts';
 import { test } from './support/servers.ts';
@@ -89,11 +90,13 @@ test('the embedded demo plays, seeks and can be taken over without disturbing it
 
     // Playing takes its real time, so only the hardest case does it.
     if (width === 360) {
+      await stopPageClock(frame, '.demo-result', 'PMX2 has a copy');
       await frame.locator('.demo-play').click();
       await page.locator('input').click();
       await expect(player).toContainText('PMX2 has a copy');
       expect(await page.evaluate(() => [scrollY, document.activeElement?.tagName])).toEqual([0, 'INPUT']);
       await frame.locator('.demo-play').click();
+      await resumePageClock(frame);
     }
     await player.getByRole('slider').press('ArrowRight');
     await expect(player).toContainText('We move the shop to PMX2');

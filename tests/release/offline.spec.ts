@@ -25,6 +25,12 @@ async function save(page: Page, root: string, lang: string): Promise<void> {
   await expect(copyOf(page, lang)).toHaveAttribute('data-status', 'saved');
 }
 
+/** The same site with a service worker that waits for a slow server, instead of showing the saved guide. */
+function withoutTimeLimits(site: SiteFiles): SiteFiles {
+  const worker = `self.setTimeout = () => 0;\n${site.get('service-worker.js')}`;
+  return new Map(site).set('service-worker.js', Buffer.from(worker));
+}
+
 /** The same site with a changed lesson, and with new names for all scripts and styles. */
 function nextVersion(site: SiteFiles): SiteFiles {
   const rename = (text: string) => text.replaceAll('_astro/', '_astro/next/');
@@ -82,7 +88,7 @@ test('an update is announced, replaces the guides at once, survives a broken dow
   context,
   serve,
 }) => {
-  let site: SiteFiles = readArchive('site');
+  let site = withoutTimeLimits(readArchive('site'));
   let isBroken = true;
   let isDown = false;
   const first = site;

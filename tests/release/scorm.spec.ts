@@ -291,6 +291,8 @@ test.describe('in an outage that Moodle does not report', () => {
   });
 
   test('a pass arrives if the learner leaves while the check is pending', async ({ context, serve }) => {
+    // The check must not give up before the learner has left.
+    await context.addInitScript('AbortSignal.timeout = () => new AbortController().signal');
     const { lms, page, course, saved } = await launchModule(context, serve);
     lms.server.holdsChecks = true;
     await passQuiz(course);

@@ -1,8 +1,12 @@
 import { expect, type Locator } from '@playwright/test';
+import { press } from '../support/buttons.ts';
+import { keepJobsRunning } from '../support/clock.ts';
 import { choose, embedded, inLesson, key, pressFirst, type Visit, write } from './visit.ts';
 
 /** Start and Cancel are the same button, so the focus stays on it. */
-async function cancelAfterFirstYears(widget: Locator): Promise<void> {
+async function startAndCancel(widget: Locator): Promise<void> {
+  await keepJobsRunning(widget.page());
+  await press(widget, 'Simulate 1,000 years');
   const progress = widget.getByRole('progressbar');
   await expect.poll(() => progress.evaluate(({ value }: HTMLProgressElement) => value)).toBeGreaterThan(0);
   await expect(widget.getByRole('button', { name: 'Cancel' })).toBeFocused();
@@ -71,5 +75,5 @@ export const AVAILABILITY_VISITS: Record<string, Visit> = {
     states: [{ by: [choose('Szenario', 'F4')], says: /3.min.42.s/ }],
   },
   'arena-faults': embedded([pressFirst('Add a fault')], 'Fault 2'),
-  years: embedded([pressFirst('Simulate 1,000 years'), cancelAfterFirstYears], 'Cancelled.'),
+  years: embedded([startAndCancel], 'Cancelled.'),
 };

@@ -1,6 +1,7 @@
 /** The availability calculator, used as a newcomer would. `typed-values.dom.test.tsx` has the rules of its fields. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { recordAnnouncements } from '../support/announcements.ts';
+import { pressQuickly } from '../support/clock.ts';
 import { test } from '../support/test.ts';
 import { expandSection, openWidget, typeOver, waitForWidget } from '../support/widgets.ts';
 
@@ -26,9 +27,10 @@ test("one entry gives the downtime on a phone's first screen", async ({ page }) 
 
 test('typing after a click replaces the value, and Enter repeats the result', async ({ page }) => {
   const spoken = await recordAnnouncements(page);
+  await page.clock.install();
   const widget = await openWidget(page, `/en/${TOOL}`, 'calculator');
   await field(widget, 'goal').click();
-  await page.keyboard.type('99.95');
+  await pressQuickly(page, '99.95');
   const result = expect.stringMatching(/up 99\.95.% of the time/);
   await expect.poll(() => spoken).toEqual([result]);
   await page.keyboard.press('Enter');

@@ -1,6 +1,7 @@
 /** What explorables share with their page: printing, links, announcements and the way to other widgets. */
 import { expect } from '@playwright/test';
 import { recordAnnouncements } from '../support/announcements.ts';
+import { pressQuickly } from '../support/clock.ts';
 import { test } from '../support/test.ts';
 import { openWidget, waitForWidget } from '../support/widgets.ts';
 
@@ -40,9 +41,10 @@ test('a lesson lets the reader guess and cause the damage; print, embed and link
 
 test('a result is announced once, after the input pauses', async ({ page }) => {
   const spoken = await recordAnnouncements(page);
+  await page.clock.install();
   const widget = await openWidget(page, '/embed/nines-ruler/', 'nines-ruler');
   await widget.getByRole('slider').focus();
-  for (let presses = 0; presses < 5; presses++) await page.keyboard.press('ArrowLeft');
+  await pressQuickly(page, Array(5).fill('ArrowLeft'));
   await expect.poll(() => spoken).toEqual([expect.stringMatching(/99,9888.%/)]);
 });
 

@@ -11,31 +11,6 @@ export async function expectStep(page: Page, id: string, phase: Phase): Promise<
 /** The browser enters and leaves full screen some time after the page asks for it, so poll this. */
 export const isFullScreen = (page: Page) => page.evaluate(() => document.fullscreenElement !== null);
 
-/**
- * Stops the demo as soon as an element matches the selector, so that a slow test cannot miss a passing state. The
- * page then claims to be hidden, and the clock of a hidden page stands still.
- */
-export function stopDemoClock(page: Page, when = 'body'): Promise<void> {
-  return page.evaluate((selector) => {
-    const stop = () => {
-      if (!document.querySelector(selector)) return;
-      observer.disconnect();
-      Object.defineProperty(document, 'hidden', { value: true, configurable: true });
-      document.dispatchEvent(new Event('visibilitychange'));
-    };
-    const observer = new MutationObserver(stop);
-    observer.observe(document.body, { childList: true, subtree: true });
-    stop();
-  }, when);
-}
-
-export function resumeDemoClock(page: Page): Promise<void> {
-  return page.evaluate(() => {
-    Reflect.deleteProperty(document, 'hidden');
-    document.dispatchEvent(new Event('visibilitychange'));
-  });
-}
-
 export const demoButton = (page: Page, name: string) => button(page.locator('#live-demo'), name);
 
 /** The demo's picture. Its name describes the servers and the shop. */

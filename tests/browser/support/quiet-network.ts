@@ -27,8 +27,10 @@ export function watchNetwork(page: Page): () => Promise<void> {
 export async function openFully(page: Page, url: string): Promise<Response | null> {
   const networkIsQuiet = watchNetwork(page);
   const response = await page.goto(url);
-  // Widgets request their scripts after the next frame.
-  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))));
-  await networkIsQuiet();
+  // Widgets request their scripts after the next frame. The second round catches a page that was quiet for lack of CPU.
+  for (let round = 0; round < 2; round++) {
+    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))));
+    await networkIsQuiet();
+  }
   return response;
 }

@@ -3,6 +3,7 @@ import { expect } from '@playwright/test';
 import { loadExercise } from '#site/exercises/index.ts';
 import { expectNoViolations } from '../support/accessibility.ts';
 import { button } from '../support/buttons.ts';
+import { resumePageClock, stopPageClock } from '../support/clock.ts';
 import { currentSlide, openBothViews } from '../support/deck.ts';
 import {
   enterInDemo,
@@ -80,10 +81,12 @@ test('both windows show the clicked demo and the speaker’s own clicks, and onl
   await expectStep(speaker, 'look-around', 'ready');
   await jumpToStep(speaker, '4. Add PMX2');
   await expectStep(audience, 'join', 'ready');
+  await stopPageClock(speaker, '.pve [role=dialog]');
   await speaker.keyboard.press('PageDown');
   await expect(audience.locator('.pve-pointer')).toBeVisible();
   await expect(audience.getByRole('dialog')).toBeVisible();
   await speaker.keyboard.press('F8');
+  await resumePageClock(speaker);
   await expect(audience.getByRole('dialog')).toHaveCount(0);
 
   await takeOver(speaker);

@@ -84,13 +84,16 @@ test('the clicker plays a figure in both windows, and Back, a reload and reduced
       ).toHaveText(caption);
   };
   const motionIn = (window: Page) => currentSlide(window).locator('.stage-motion');
+  const setDateNow = (body: string) =>
+    Promise.all([speaker, audience].map((window) => window.evaluate(`Date.now = () => ${body}; 0`)));
+  const stopDate = () => setDateNow(String(Date.now()));
+  const resumeDate = () => setDateNow('+new Date()');
   await Promise.all(figures);
-  const now = Date.now();
   // The still has lost quorum. The motion begins before the cable is cut, and stays there while the date stands.
-  for (const window of [speaker, audience]) await window.evaluate(`Date.now = () => ${now}; 0`);
+  await stopDate();
   await speaker.keyboard.press('PageDown');
   for (const window of [speaker, audience]) await expect(motionIn(window)).toContainText('has 2 of 2');
-  for (const window of [speaker, audience]) await window.evaluate('Date.now = () => +new Date(); 0');
+  await resumeDate();
   for (const window of [speaker, audience]) await expect(motionIn(window)).toHaveCount(0);
   await expectCaption(/^Quorum/);
   for (const window of [audience, speaker]) {
@@ -99,12 +102,14 @@ test('the clicker plays a figure in both windows, and Back, a reload and reduced
     expect(await motionIn(window).count()).toBe(0);
   }
   await audience.emulateMedia({ reducedMotion: 'reduce' });
+  await stopDate();
   await speaker.keyboard.press('PageDown');
   await expect(motionIn(speaker)).toBeAttached();
   await expectCaption(/^One vote is not enough/);
   expect(await motionIn(audience).count()).toBe(0);
   await speaker.keyboard.press('PageUp');
   expect(await motionIn(speaker).count()).toBe(0);
+  await resumeDate();
   await speaker.keyboard.press('PageUp');
   await expectCaption(/^Failed node or broken cable/);
   await speaker.keyboard.press('PageUp');

@@ -3,6 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { type BrowserContext, expect, type Frame } from '@playwright/test';
 import { formatProgress } from '#course/progress/format.ts';
 import { EMPTY_PROGRESS, withEntry } from '#course/progress/saved-progress.ts';
+import { stopReadingTime } from '../../browser/support/clock.ts';
 import { collectPageErrors } from '../../browser/support/page-errors.ts';
 import { moodleRuntime } from '../../unit/site/lms/moodle-runtime.ts';
 import { readArchive } from './servers.ts';
@@ -104,6 +105,7 @@ export async function startLms(serve, lang: string, kind = `scorm-${lang}`) {
     const values = { ...stored };
     const page = await context.newPage();
     const complaints = collectPageErrors(page);
+    await stopReadingTime(page);
     await page.goto(`${origin}/lms.html`);
     await page.addScriptTag({
       content: `(${installApi})(${moodleRuntime}, ${JSON.stringify(stored)}, ${launches.push(values) - 1});
