@@ -47,7 +47,7 @@ const entry = [
   'tools/build/{connect-store,precompute}.ts',
   'src/site/build/preact-server.ts',
   'tools/browser/serve-dist.ts',
-  'tools/check/no-dom/guard.ts',
+  'tools/check/{no-dom/guard,oldest-browsers}.ts',
   'tools/test/{pack-from-git,*-times}.ts',
 ];
 

@@ -7,6 +7,7 @@ import { checkImports, fixImports } from './imports.ts';
 import { type CheckResult, checkSizes } from './sizes.ts';
 import { checkSpelling } from './spelling.ts';
 import { checkStyles, listOwnStyles } from './styles.ts';
+import { checkTypes } from './types.ts';
 
 const [option, ...paths] = process.argv.slice(2);
 if (option === '--styles') {
@@ -37,9 +38,6 @@ function commandCheck(command: string, args: readonly string[]): () => Promise<C
 
 const npxCheck = (...args: string[]) => commandCheck('npx', args);
 const astroCheck = (...args: string[]) => commandCheck('node', ['tools/astro/run.ts', ...args]);
-/** After its first run, a type check looks only at what has changed. */
-const typeCheck = (project: string, cache: string) =>
-  npxCheck('tsc', '-p', project, '--incremental', '--tsBuildInfoFile', `node_modules/.cache/${cache}.json`);
 
 let generatedTypes: Promise<CheckResult> | undefined;
 
@@ -51,10 +49,9 @@ const withGeneratedTypes = (check: () => Promise<CheckResult>) => async (): Prom
 };
 
 const CHECKS: readonly { name: string; run: () => CheckResult | Promise<CheckResult> }[] = [
-  { name: 'types', run: withGeneratedTypes(typeCheck('.', 'tsc')) },
-  { name: 'no DOM below the widgets', run: typeCheck('tools/check/no-dom', 'tsc-no-dom') },
+  { name: 'types', run: withGeneratedTypes(checkTypes) },
   {
-    // `astro check` gets only the components, because it queries a language server for each file.
+    // `astro check` needs TypeScript 6, which is slow, so it gets only the components.
     name: 'types of components',
     run: withGeneratedTypes(astroCheck('check', '--noSync', '--tsconfig', 'tools/check/tsconfig.astro.json')),
   },

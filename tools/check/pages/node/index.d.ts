@@ -1,0 +1,1 @@
+/** Empty in place of Node's types, which a library asks for by name, and which declare JavaScript that browsers lack. */
