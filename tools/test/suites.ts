@@ -68,9 +68,11 @@ const WHOLE_RUN: readonly Stage[] = [
 
 /** Runs the given test files, each kind after the build that it needs. `options` go to Vitest and Playwright. */
 export function stagesForFiles(files: readonly string[], options: readonly string[]): readonly Stage[] {
-  const kindOf = (file: string): string => /^tests\/(browser|release)\/.*\.spec\./.exec(file)?.[1] ?? 'unit';
-  const { unit, browser, release } = Object.groupBy(files, kindOf);
-  const stages: Stage[] = unit ? [[vitest('chosen tests', 'all', [...unit, ...options])]] : [];
+  const kindOf = (file: string): string =>
+    /^tests\/(browser|release)\/.*\.spec\./.exec(file)?.[1] ?? (file.includes('.slow.') ? 'slow' : 'unit');
+  const { unit, slow, browser, release } = Object.groupBy(files, kindOf);
+  const stages: Stage[] = unit ? [[vitest('chosen tests', 'main', [...unit, ...options])]] : [];
+  if (slow) stages.push([vitest('chosen sweeps', 'slow', [...slow, ...options])]);
   if (browser) stages.push([BUILD], [playwright('chosen browser tests', quoted([...browser, ...options]))]);
   if (release) {
     const tests = playwright('chosen release tests', `${RELEASE_CONFIG} ${quoted([...release, ...options])}`);
