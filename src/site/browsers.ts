@@ -1,4 +1,4 @@
-/** The oldest browsers that have everything the course uses. The `Set` methods are the newest of those features. */
+/** The oldest browsers that have everything the course uses. `tools/check/oldest-browsers.ts` keeps it so. */
 export const MINIMUM_BROWSERS = { chrome: '122', firefox: '127', safari: '17.4' };
 
 /**
