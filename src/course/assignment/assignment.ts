@@ -92,7 +92,7 @@ export type Assignment = z.infer<typeof schema>;
 export type AssignedTask = z.infer<typeof taskSchema>;
 export type TaskOf<Kind extends AssignedTask['kind']> = Extract<AssignedTask, { kind: Kind }>;
 
-/** A hash of the content, so a hand-in matches only the assignment that it was made for. */
+/** A hash of the content without the file's version, so a hand-in matches only the assignment that it was made for. */
 export function assignmentId({ title, note, createdAt, tasks }: Assignment): string {
   return fingerprintOf({ title, note, createdAt, tasks });
 }
@@ -100,15 +100,8 @@ export function assignmentId({ title, note, createdAt, tasks }: Assignment): str
 /** The revision that a task is played and graded by. */
 export const assignedRevision = (task: TaskOf<'lab' | 'drill'>): number => task.revision ?? OLDEST_REVISION;
 
-/**
- * Serialises an assignment. Uses the oldest format version that has all its fields, because an older reader would drop
- * a task's `revision` or `part`, changing the assignment's id.
- */
-export function writeAssignment(assignment: Assignment): string {
-  const uses = (field: string) => assignment.tasks.some((task) => field in task);
-  const version = uses('part') ? 3 : uses('revision') ? 2 : 1;
-  return writeVersioned({ ...ASSIGNMENT_FILE, version }, assignment);
-}
+export const writeAssignment = (assignment: Assignment): string =>
+  writeVersioned(ASSIGNMENT_FILE, assignment);
 
 export function readAssignment(file: string): Assignment | FileProblem {
   const read = readVersioned(file, ASSIGNMENT_FILE);

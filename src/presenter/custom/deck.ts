@@ -159,12 +159,7 @@ export type ExerciseTarget = z.infer<typeof exerciseTarget>;
 
 export const EMPTY_DECK: CustomDeck = { slides: [] };
 
-/** Writes version 2, which earlier releases can open, unless the deck has fields that they would drop. */
-export function serializeDeck(deck: CustomDeck): string {
-  const isReworded = deck.slides.some((one) => one.kind === 'course' && one.wording);
-  const version = isReworded || deck.accent || deck.footer ? DECK_FILE.version : 2;
-  return writeVersioned({ ...DECK_FILE, version }, deck);
-}
+export const serializeDeck = (deck: CustomDeck): string => writeVersioned(DECK_FILE, deck);
 
 export function parseDeck(json: string): CustomDeck | FileProblem {
   const read = readVersioned(json, DECK_FILE);

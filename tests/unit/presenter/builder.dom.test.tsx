@@ -73,7 +73,7 @@ describe('the list of decks', () => {
 
     const files = [
       [saved.slice(0, 80), 'damaged or incomplete'],
-      [saved.replace('"version":2', '"version":4'), 'newer version'],
+      [saved.replace('"version":3', '"version":4'), 'newer version'],
       ['{"slides":[]}', 'not a file of this course'],
       [saved, 'already have this deck as “Day 1”'],
       [saved.padEnd(3_000_001), 'larger than 3 MB'],

@@ -61,7 +61,7 @@ describe('the deck file', () => {
     ['', { problem: 'empty' }],
     [json.slice(0, -20), { problem: 'damaged' }],
     ['{"version":1,"slides":[]}', { problem: 'foreign' }],
-    [json.replace('"version":2', '"version":4'), { problem: 'newer' }],
+    [json.replace('"version":3', '"version":4'), { problem: 'newer' }],
     [' '.repeat(DECK_FILE.bytesMax) + json, { problem: 'too-large', bytesMax: 3_000_000 }],
     [json.replace('slide-6', 'a, body'), { problem: 'invalid', field: 'slides.0.id' }],
     [json.replace('slide-own-2', 'slide-own-1'), { problem: 'invalid', field: 'slides' }],

@@ -73,11 +73,11 @@ it('shows the presenter’s colour and footer, unless the deck has its own', () 
 });
 
 it.each([
-  [2, { slides: [courseSlide('slide-a')] }],
-  [3, { slides: [], accent: '#660000' }],
-  [3, { slides: [], footer: 'Mine' }],
-  [3, { slides: [{ ...courseSlide('slide-a'), wording: { title: 'Votes' } }] }],
-])('writes version %i for %j', (version, deck) => {
-  expect(JSON.parse(serializeDeck(deck)).version).toBe(version);
+  { slides: [courseSlide('slide-a')] },
+  { slides: [], accent: '#660000' },
+  { slides: [], footer: 'Mine' },
+  { slides: [{ ...courseSlide('slide-a'), wording: { title: 'Votes' } }] },
+])('writes %j in the newest version', (deck) => {
+  expect(JSON.parse(serializeDeck(deck)).version).toBe(3);
   expect(parseDeck(serializeDeck(deck))).toEqual(deck);
 });

@@ -119,10 +119,7 @@ it('uses the oldest revision for saved work that names none, and the newest for 
   expect([{}, { run: '{}' }, { run: '{}', revision: 3 }].map(revisionOfPart).map(pick)).toEqual([3, 2, 3]);
 });
 
-it.each([
-  [{}, 1],
-  [{ revision: 1 }, 2],
-])('writes an assigned drill with %o as version %i', (more, version) => {
+it.each([{}, { revision: 1 }])('keeps the id of an assigned drill with %o in its file', (more) => {
   const assignment = {
     title: 'A',
     note: '',
@@ -130,6 +127,5 @@ it.each([
     tasks: [{ id: 't1', title: 'B', kind: 'drill', case: 596864, ...more }],
   };
   const file = writeAssignment(assignment);
-  expect(JSON.parse(file).version).toBe(version);
   expect(assignmentId(readAssignment(file))).toBe(assignmentId(assignment));
 });

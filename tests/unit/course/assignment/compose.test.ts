@@ -84,19 +84,15 @@ describe('a choice', () => {
     expect(titleOf(mixed)).toBe('Mixed quiz');
   });
 
-  it.each(syllabus.parts)(
-    'draws the quiz of the part $title, which older releases refuse as newer',
-    async ({ id, title }) => {
-      const task = await resolve({ kind: 'part', part: id });
-      expect(task.questions).toHaveLength(8);
-      expect(task.questions.filter(isPictureKey)).toHaveLength(3);
-      expect(titleOf(task)).toBe(`Quiz: ${title}`);
-      const assignment = { title, note: '', createdAt: 0, tasks: [{ ...task, id: 't1', title }] };
-      const file = writeAssignment(assignment);
-      expect(JSON.parse(file).version).toBe(3);
-      expect(readAssignment(file)).toEqual(assignment);
-    },
-  );
+  it.each(syllabus.parts)('draws the quiz of the part $title', async ({ id, title }) => {
+    const task = await resolve({ kind: 'part', part: id });
+    expect(task.questions).toHaveLength(8);
+    expect(task.questions.filter(isPictureKey)).toHaveLength(3);
+    expect(titleOf(task)).toBe(`Quiz: ${title}`);
+    const assignment = { title, note: '', createdAt: 0, tasks: [{ ...task, id: 't1', title }] };
+    const file = writeAssignment(assignment);
+    expect(readAssignment(file)).toEqual(assignment);
+  });
 
   it('draws an exam by the blueprint', async () => {
     const { questions } = await resolve({ kind: 'exam' });

@@ -46,7 +46,7 @@ describe('dropped files', () => {
     ['damaged', assignment.slice(0, -9), 'assignment'],
     ['invalid', edited({ work: { t1: { answers: { a: { answer: MANY_WRONG_FIELDS } } } } }), 'hand-in'],
     ['newer', edited({ version: 2 }), 'hand-in'],
-    ['newer', assignment.replace('"version":1', '"version":4'), 'assignment'],
+    ['newer', assignment.replace('"version":3', '"version":4'), 'assignment'],
     ['foreign', '{"name":"Ada"}', 'hand-in'],
     ['other-kind', '{"format":"quorate-deck","version":2}', 'hand-in'],
     ['invalid', edited({ name: ' ' }), 'hand-in'],
