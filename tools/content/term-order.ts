@@ -2,7 +2,6 @@
 import type { MdastNode } from 'satteri';
 import type { Lang } from '#i18n/language.ts';
 import type { GlossaryEntry } from '#site/glossary/entry.ts';
-import { escapeRegExp } from '#site/glossary/first-uses.ts';
 import { elementsOf, isCodeOrCommand, isComponent, nodesOf, type Page, textOf } from './lesson-page.ts';
 
 /** Returns the text that a component without children shows, such as a figure's captions or a question. */
@@ -30,7 +29,7 @@ function termFinder(entries: readonly GlossaryEntry[], lang: Lang): (text: strin
   const byForm = new Map(
     entries.flatMap((entry) => entry[lang].forms.map((form) => [form.toLowerCase(), entry] as const)),
   );
-  const forms = [...byForm.keys()].sort((a, b) => b.length - a.length).map(escapeRegExp);
+  const forms = [...byForm.keys()].sort((a, b) => b.length - a.length).map(RegExp.escape);
   const pattern = new RegExp(`(?<![\\p{L}\\p{N}_])(?:${forms.join('|')})(?![\\p{L}\\p{N}_])`, 'giu');
   return (text) => (text.match(pattern) ?? []).flatMap((form) => byForm.get(form.toLowerCase()) ?? []);
 }

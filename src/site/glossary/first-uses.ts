@@ -25,10 +25,6 @@ function spellings(lang: Lang, form: string): readonly string[] {
   return lang === 'de' ? [form] : [form, form.charAt(0).toUpperCase() + form.slice(1)];
 }
 
-export function escapeRegExp(text: string): string {
-  return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
-}
-
 /** Terms that may be marked in a lesson: not where the word means something else, and not where it is explained. */
 function termsFor(entries: readonly GlossaryEntry[], slug: string): readonly GlossaryEntry[] {
   const module = slug.split('/')[0] ?? '';
@@ -46,7 +42,7 @@ export function createFirstUseTracker(
       entry[lang].forms.flatMap((form) => spellings(lang, form).map((one) => [one, entry] as const)),
     ),
   );
-  const forms = [...byForm.keys()].sort((a, b) => b.length - a.length).map(escapeRegExp);
+  const forms = [...byForm.keys()].sort((a, b) => b.length - a.length).map(RegExp.escape);
   // Match whole words only, not parts of a compound such as "HA-Cluster".
   const pattern = new RegExp(`(?<![\\p{L}\\p{N}_./-])(?:${forms.join('|')})(?![\\p{L}\\p{N}_-])`, 'gu');
   const used = new Set<string>();

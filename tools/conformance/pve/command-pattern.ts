@@ -4,13 +4,11 @@ import { GUEST_WORDS, isGuestWord } from '#course/how-to/names.ts';
 import type { GuideFile } from '#course/how-to/schema.ts';
 import { valuesOf } from '#course/how-to/template.ts';
 
-const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
-
 /** A placeholder stands for one word, unless the guide's example has several. */
 export function commandPattern(guide: GuideFile, template: string): RegExp {
   const example = valuesOf(guide);
   const parts = template.split(PLACEHOLDER).map((part, at) => {
-    if (at % 2 === 0) return escapeRegExp(part);
+    if (at % 2 === 0) return RegExp.escape(part);
     if (isGuestWord(part)) return `(?:${GUEST_WORDS.vm[part]}|${GUEST_WORDS.ct[part]})`;
     return String(example[part]).includes(' ') ? '.+' : '\\S+';
   });

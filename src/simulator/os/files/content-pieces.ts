@@ -4,6 +4,7 @@
  * passes through pipes, variables and copies.
  */
 
+import { bytesToHex } from '@noble/hashes/utils.js';
 import { memoize } from '../../kernel/memoize.ts';
 import { decodeUtf8, utf8Bytes, utf8Length } from './utf8.ts';
 
@@ -136,10 +137,6 @@ export function piecesOf(content: string): readonly Piece[] {
   return content.length > CACHED_LENGTH_MAX ? splitContent(content) : splitShortContent(content);
 }
 
-function toHex(bytes: Uint8Array): string {
-  return [...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('');
-}
-
 export function rawBytes({ hex }: PieceOf<'raw'>): Uint8Array {
   return Uint8Array.from(hex.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
 }
@@ -147,7 +144,9 @@ export function rawBytes({ hex }: PieceOf<'raw'>): Uint8Array {
 /** Converts bytes to text pieces, with raw pieces for invalid UTF-8. */
 export function piecesOfBytes(bytes: Uint8Array): readonly Piece[] {
   return decodeUtf8(bytes).flatMap((part): Piece[] =>
-    'text' in part ? textPiece(part.text) : [{ kind: 'raw', hex: toHex(part.raw), bytes: part.raw.length }],
+    'text' in part
+      ? textPiece(part.text)
+      : [{ kind: 'raw', hex: bytesToHex(part.raw), bytes: part.raw.length }],
   );
 }
 

@@ -1,4 +1,5 @@
 /** Encodes the tokens that resume an interrupted receive (`get_receive_resume_token()`). */
+import { bytesToHex } from '@noble/hashes/utils.js';
 import { type NamedValue, packValues, storeInZlib, wordSum } from './token-bytes.ts';
 
 export interface ResumeToken {
@@ -38,6 +39,5 @@ export function tokenValues(token: ResumeToken): readonly NamedValue[] {
 export function tokenText(token: ResumeToken): string {
   const packed = packValues(tokenValues(token));
   const stored = storeInZlib(packed);
-  const hex = [...stored].map((byte) => byte.toString(16).padStart(2, '0')).join('');
-  return `1-${wordSum(stored).toString(16)}-${packed.length.toString(16)}-${hex}`;
+  return `1-${wordSum(stored).toString(16)}-${packed.length.toString(16)}-${bytesToHex(stored)}`;
 }
