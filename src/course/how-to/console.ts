@@ -1,4 +1,8 @@
-/** Types a guide's commands for a reader, and finds the page's signs in what they printed. */
+/**
+ * The terminal of the simulated reader (`reader.ts`) that tests a how-to guide. It runs the guide's commands on the
+ * simulated cluster (the `Stage`), throws if one fails, and keeps their output. A sign is a pattern in that output,
+ * such as `^lock:`, by which the guide decides what applies.
+ */
 import type { World } from '../exercise/exercise.ts';
 import { nodesOf } from '../exercise/facts/since-start.ts';
 import { type Command, commandsOf } from '../script/script.ts';
@@ -24,7 +28,7 @@ function everyNode(world: World): readonly string[] {
   return members.length > 0 ? members : running;
 }
 
-/** One stage for each time that a command is typed. */
+/** A command for "every node" runs once on each, and one for "any node" on the first. Each run gets its own stage. */
 function stagesFor(host: string | undefined, stage: Stage): readonly Stage[] {
   if (host !== EVERY_NODE && host !== ANY_NODE) return [stage];
   return everyNode(stage.simulation.world)
@@ -33,53 +37,53 @@ function stagesFor(host: string | undefined, stage: Stage): readonly Stage[] {
 }
 
 export class GuideConsole {
-  /** The first command that did more than read. */
+  /** The first command that was not read-only. */
   firstChange: string | undefined;
   readonly #onCommand: CommandListener | undefined;
-  readonly #seen: { readonly command: string; readonly output: string }[] = [];
-  /** The fields that the reader has needed so far. */
-  readonly #entered = new Set<string>();
+  readonly #history: { readonly command: string; readonly output: string }[] = [];
+  /** The page's name fields, such as the guest id, that the reader has filled in so far. */
+  readonly #enteredNames = new Set<string>();
 
   constructor(onCommand: CommandListener | undefined) {
     this.#onCommand = onCommand;
   }
 
   get latestOutput(): string {
-    return this.#seen.at(-1)?.output ?? '';
+    return this.#history.at(-1)?.output ?? '';
   }
 
-  act(action: Action, stage: Stage): void {
-    this.#enter(action, stage);
+  run(action: Action, stage: Stage): void {
+    this.#enterNames(action, stage);
     const output = stagesFor(action.command?.host, stage)
       .map((one) => this.#type(action, one))
       .join('');
-    if (action.command) this.#seen.push({ command: action.command.text, output });
+    if (action.command) this.#history.push({ command: action.command.text, output });
   }
 
-  /** In a step that is done already: types the command only if it reads, and whether or not it fails by now. */
-  look(action: Action, stage: Stage): void {
+  /** For a step that is already done: repeats the command only if it is read-only, and allows it to fail. */
+  runIfReadOnly(action: Action, stage: Stage): void {
     const { command } = action;
     if (!command) return;
     if (isReadOnly(fillText(command.text, stage.values)))
-      this.act({ ...action, script: `? ${command.host}# ${command.text}` }, stage);
-    else this.#seen.push({ command: command.text, output: '' });
+      this.run({ ...action, script: `? ${command.host}# ${command.text}` }, stage);
+    else this.#history.push({ command: command.text, output: '' });
   }
 
-  /** What a sign finds in the latest output of its command: each match, or its first group. */
-  matches(name: string, { guide, values }: Stage): readonly string[] {
+  /** Searches the latest output of the sign's command. Returns each match, or its first group. */
+  findSign(name: string, { guide, values }: Stage): readonly string[] {
     const sign = guide.guide.signs?.[name];
-    const seen = sign && this.#seen.findLast(({ command }) => beginsWith(guide, command, sign.in));
-    if (!sign || !seen) throw new Error(`The page has not shown a command with the sign '${name}'.`);
+    const latest = sign && this.#history.findLast(({ command }) => beginsWith(guide, command, sign.in));
+    if (!sign || !latest) throw new Error(`The page has not shown a command with the sign '${name}'.`);
     const pattern = new RegExp(fillText(sign.shows, values), 'gm');
-    return [...new Set([...seen.output.matchAll(pattern)].map(([whole, group]) => group ?? whole))];
+    return [...new Set([...latest.output.matchAll(pattern)].map(([whole, group]) => group ?? whole))];
   }
 
-  /** Fills in the fields that a command needs, which must accept the cluster's names. */
-  #enter({ command }: Action, { guide, values }: Stage): void {
+  /** Fills in the name fields that a command needs. Throws if a field refuses one of the cluster's names. */
+  #enterNames({ command }: Action, { guide, values }: Stage): void {
     const needed = placeholdersIn(`${command?.host} ${command?.text}`);
     if (needed.length === 0) return;
-    for (const name of needed) this.#entered.add(name);
-    const typed = Object.fromEntries([...this.#entered].map((name) => [name, String(values[name])]));
+    for (const name of needed) this.#enteredNames.add(name);
+    const typed = Object.fromEntries([...this.#enteredNames].map((name) => [name, String(values[name])]));
     for (const [name, { problem }] of readNames(guide.guide.names, {
       ...typed,
       type: String(values.type),

@@ -81,7 +81,7 @@ export class Reader {
     this.#console = new GuideConsole(journey.onCommand);
     const holds = (name: string): boolean =>
       name in (guide.guide.signs ?? {})
-        ? this.#console.matches(name, this.stage).length > 0
+        ? this.#console.findSign(name, this.stage).length > 0
         : this.#given.includes(name);
     const around = { world: () => journey.simulation.world, given: this.#given, holds };
     this.answers = new ReaderAnswers(guide, around, own.mistakes, own.carried);
@@ -170,8 +170,8 @@ export class Reader {
     this.#hasBegun = true;
     try {
       for (const action of actionsOf(this.#guide, step, prefixes))
-        if (this.#isInDoneStep) this.#console.look(action, this.stage);
-        else this.#console.act(action, this.stage);
+        if (this.#isInDoneStep) this.#console.runIfReadOnly(action, this.stage);
+        else this.#console.run(action, this.stage);
     } finally {
       if (this.#console.firstChange) this.#journey.changedBy.add(this.#guide);
     }
@@ -207,7 +207,7 @@ export class Reader {
 
   #repeat({ name, sign, body }: Extract<Instruction, { kind: 'each' }>, isInStop: boolean): Next {
     const outer = this.#loopValues;
-    for (const value of this.#console.matches(sign, this.stage)) {
+    for (const value of this.#console.findSign(sign, this.stage)) {
       this.#loopValues = { ...outer, [name]: value };
       const next = this.#readAll(body, isInStop);
       this.#loopValues = outer;

@@ -4,7 +4,7 @@ import { LEFTOVER_LOCKS } from '#simulator/ha/leftover-locks.ts';
 import type { Guest, Node, Storage } from '../inventory.ts';
 import { isRead } from '../topics.ts';
 import { type ReportContext, storagesIn } from './context.ts';
-import { lacksMachine } from './releases.ts';
+import { qemuTooOld } from './releases.ts';
 import { areJobsKnown, hasData, hasUnknownStorage, isPoolDown } from './running.ts';
 import {
   deadUplinks,
@@ -88,7 +88,7 @@ function configObstacles(context: ReportContext, guest: Guest, node: Node): (Obs
   const bridge = guest.bridges?.find(
     (each) => home?.bridges?.includes(each) && node.bridges?.includes(each) === false,
   );
-  const oldQemu = lacksMachine(guest, node, context.inventory.nodes);
+  const oldQemu = qemuTooOld(guest, node, context.inventory.nodes);
   const cutOff = unpluggedBridge(guest, node) ?? unconnectedNetwork(guest, node, context.inventory.nodes);
   return [
     ...storagesIn(context, guest.fileStorages)

@@ -1,7 +1,10 @@
-/** Compares the nodes' Proxmox VE releases, and a VM's pinned machine version with what they can run. */
+/**
+ * Tells whether a node's QEMU is too old to start a VM that is pinned to a machine version, such as `pc-q35-9.2`.
+ * The QEMU version is estimated from the node's Proxmox VE release.
+ */
 import type { Guest, Node } from '../inventory.ts';
 
-/** The QEMU version with which each release came out. Updates bring that of the next minor release early. */
+/** The QEMU version that each Proxmox VE release first shipped with. */
 const QEMU_VERSIONS: Readonly<Record<string, string>> = {
   '6.4': '5.2',
   '7.0': '6.0',
@@ -20,7 +23,7 @@ const QEMU_VERSIONS: Readonly<Record<string, string>> = {
   '9.3': '11.1',
 };
 
-/** Such as `9.2`; undefined if it was not read. */
+/** The node's Proxmox VE release, such as `9.2`. Undefined if the pasted output does not show it. */
 export function releaseOf({
   version,
   minorVersion,
@@ -36,16 +39,19 @@ function isNewer(one: string, other: string): boolean {
  * Whether the target's QEMU is too old for the VM: `certain`, or `possible` if that depends on its updates. A target
  * with the release of the VM's own node is taken to have the same QEMU.
  */
-export function lacksMachine(
+export function qemuTooOld(
   { machine, node }: Guest,
   target: Node,
   nodes: readonly Node[],
 ): 'certain' | 'possible' | undefined {
   const release = releaseOf(target) ?? '';
-  const home = releaseOf(nodes.find(({ name }) => name === node) ?? {});
-  const first = QEMU_VERSIONS[release];
-  if (!machine || !first || (home && !isNewer(home, release)) || !isNewer(machine, first)) return undefined;
-  const latest = QEMU_VERSIONS[`${target.version}.${(target.minorVersion ?? 0) + 1}`];
-  const isFinal = Object.keys(QEMU_VERSIONS).some((other) => isNewer(other, release));
-  return (latest ? isNewer(machine, latest) : isFinal) ? 'certain' : 'possible';
+  const sourceRelease = releaseOf(nodes.find(({ name }) => name === node) ?? {});
+  if (sourceRelease && !isNewer(sourceRelease, release)) return undefined;
+  const shippedQemu = QEMU_VERSIONS[release];
+  if (!machine || !shippedQemu || !isNewer(machine, shippedQemu)) return undefined;
+  // Updates bring a node the QEMU of the next minor release. The last release of a major version gets none.
+  const updatedQemu = QEMU_VERSIONS[`${target.version}.${(target.minorVersion ?? 0) + 1}`];
+  if (updatedQemu) return isNewer(machine, updatedQemu) ? 'certain' : 'possible';
+  const isSuperseded = Object.keys(QEMU_VERSIONS).some((other) => isNewer(other, release));
+  return isSuperseded ? 'certain' : 'possible';
 }

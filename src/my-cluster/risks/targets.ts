@@ -1,7 +1,7 @@
 /** Finds a guest's failover targets, and the resources that it would lack on them. */
 
 import type { Guest, Node } from '../inventory.ts';
-import { lacksMachine } from '../report/releases.ts';
+import { qemuTooOld } from '../report/releases.ts';
 import { lacksCpus, unconnectedNetwork, unpluggedBridge } from '../report/suitability.ts';
 import { isRead } from '../topics.ts';
 import { type ClusterIndex, diskStorages, type Finding } from './finding.ts';
@@ -52,7 +52,7 @@ export function missingResourceFindings(lookup: ClusterIndex, guest: Guest, targ
       ? deadLinkFindings(target).map((finding) => ({ ...finding, ...place }))
       : []),
     ...(lacksCpus(guest, target) ? [{ code: 'cpu', ...place } as const] : []),
-    ...(lacksMachine(guest, target, lookup.inventory.nodes)
+    ...(qemuTooOld(guest, target, lookup.inventory.nodes)
       ? [{ code: 'newMachine', name: guest.machine, ...place } as const]
       : []),
     ...(isTooLarge ? [{ code: 'memory', ...place } as const] : []),

@@ -1,13 +1,16 @@
-/** Names the planned chunks for `chunks.ts`, so that the browser's network panel shows what each file holds. */
+/** Names the script files (chunks) that `chunks.ts` has planned, so that the browser's network panel shows what each holds. */
 import { posix } from 'node:path';
 import type { ModuleInfo } from 'rolldown';
 import type { Module } from './chunk-plan.ts';
 
-/** `…/src/shell/programs/qm.ts` is in `shell`, `…/node_modules/zod/core.js` in `zod`, and `…/src/widgets/ui/a.ts` in `ui`. */
+/** A module's area is its package or top folder: `shell` for `src/shell/…`, `ui` for `src/widgets/ui/…`, and `zod`. */
 const AREA = /.*\/(?:node_modules\/(?:@[^/]+\/)?|src\/(?:widgets\/)?|content\/)([^/.]+)/;
 const areaOf = (id = ''): string => AREA.exec(id)?.[1] ?? 'shared';
 
-/** A chunk is named after its island, after the one dynamic import that it mostly serves, or after the area with most of its code. */
+const fileNameOf = (id: string): string =>
+  posix.basename(id.replace(/\?.*|\/index\.ts$|\.tsx?$/g, '')).replace(/[^\w.-]/g, '');
+
+/** Maps each module's id to the name of its chunk. If several chunks have one name, the smaller ones get a number. */
 export function chunkNames(
   chunks: readonly (readonly string[])[],
   graph: ReadonlyMap<string, ModuleInfo>,
@@ -15,21 +18,22 @@ export function chunkNames(
 ): ReadonlyMap<string, string> {
   const sizeOf = (ids: readonly string[]): number =>
     ids.reduce((total, id) => total + (modules.get(id)?.size ?? 0), 0);
-  const counts = new Map<string, number>();
-  const names = new Map<string, string>();
-  for (const ids of chunks.toSorted((a, b) => sizeOf(b) - sizeOf(a))) {
-    const areas = [...Map.groupBy(ids, areaOf)];
-    const [[area = '', [largest = ''] = []] = []] = areas.sort(([, a], [, b]) => sizeOf(b) - sizeOf(a));
-    const [imported, ...others] = ids.filter((id) => graph.get(id)?.dynamicImporters.length);
-    const isOfImport =
-      others.length === 0 && (areaOf(imported) === area || largest.includes('/node_modules/'));
-    const served = ids.find((id) => graph.get(id)?.isEntry) ?? (isOfImport ? imported : undefined);
-    const name = served
-      ? posix.basename(served.replace(/\?.*|\/index\.ts$|\.tsx?$/g, '')).replace(/[^\w.-]/g, '')
-      : area;
-    const count = (counts.get(name) ?? 0) + 1;
-    counts.set(name, count);
-    for (const id of ids) names.set(id, count > 1 ? `${name}-${count}` : name);
+  const largestFirst = (a: readonly string[], b: readonly string[]): number => sizeOf(b) - sizeOf(a);
+
+  /** The chunk's entry module, or its only lazily imported module, or else the area with most of its code. */
+  function nameOf(ids: readonly string[]): string {
+    const entry = ids.find((id) => graph.get(id)?.isEntry);
+    if (entry) return fileNameOf(entry);
+    const [inMainArea = ''] = [...Map.groupBy(ids, areaOf).values()].sort(largestFirst)[0] ?? [];
+    const mainArea = areaOf(inMainArea);
+    const [lazy, ...otherLazy] = ids.filter((id) => graph.get(id)?.dynamicImporters.length);
+    const servesLazy = areaOf(lazy) === mainArea || inMainArea.includes('/node_modules/');
+    return lazy && otherLazy.length === 0 && servesLazy ? fileNameOf(lazy) : mainArea;
   }
+
+  const names = new Map<string, string>();
+  for (const [name, namesakes] of Map.groupBy(chunks.toSorted(largestFirst), nameOf))
+    for (const [at, ids] of namesakes.entries())
+      for (const id of ids) names.set(id, at > 0 ? `${name}-${at + 1}` : name);
   return names;
 }

@@ -1,7 +1,7 @@
 /**
- * Generates, at build time, the quiz questions in which the learner picks a line of a status command's output. It runs
- * fault scripts in the simulator to get that output. `draw` samples a random question together with its twin, a
- * follow-up with another answer. Questions of equal `shape` are duplicates.
+ * Generates, at build time, the quiz questions in which the learner taps a line of a status command's output.
+ * A recipe names the command and the states of the cluster's parts. The simulator causes those states, and its output
+ * becomes the question. Each question has a twin: a follow-up with another answer.
  */
 import { majorityOf } from '#simulator/quorum/votequorum.ts';
 import { DUAL_NODE } from '../../../start/presets.ts';
@@ -11,11 +11,13 @@ import type { CaseLevel, CaseSource, Random } from '../family.ts';
 import { decidingLine, differingLines, type OutputFacts, output, tappableLines } from './output.ts';
 
 type Command = OutputFacts['command'];
+/** What the learner must find, such as the `failing` job. `output.ts` words the question. */
 type Ask = OutputFacts['ask'];
 
 /** The state of each voter, guest, job or disk, in the order of the output. */
 type States = readonly string[];
 
+/** A cluster, and the script that brings its parts into their states. */
 interface Situation {
   readonly start: Start;
   readonly script: readonly string[];
@@ -25,6 +27,7 @@ interface Situation {
 
 /** The ids differ in length, so that the length of a line does not tell a guest's state. */
 const IDS = [100, 2000, 3000, 40000];
+/** The states of a healthy job that runs less often than the others. */
 const SCHEDULES: Readonly<Record<string, string>> = { quarterly: '*/15', rare: '*/30' };
 
 function withGuests(cluster: string, specs: readonly (Partial<GuestSpec> & { id: number })[]): Start {
@@ -34,7 +37,7 @@ function withGuests(cluster: string, specs: readonly (Partial<GuestSpec> & { id:
 }
 
 export function situationOf(command: Command, states: States): Situation {
-  const each = (state: string, line: (at: number) => string): string[] =>
+  const forEachIn = (state: string, line: (at: number) => string): string[] =>
     states.flatMap((one, at) => (one === state ? line(at) : []));
   const disk = (at: number): string => `sd${'abcd'.charAt(at)}`;
   // Without a snapshot in common, every further run of a job fails.
@@ -47,8 +50,8 @@ export function situationOf(command: Command, states: States): Situation {
           cluster: hasDevice ? 'pair-qdevice' : states.length === 2 ? 'pair' : `${states.length}-nodes`,
         },
         script: [
-          ...each('qdevice-off', () => '@ fault power-off zeuge'),
-          ...each('off', (at) => `@ fault power-off PMX${hasDevice ? at : at + 1}`),
+          ...forEachIn('qdevice-off', () => '@ fault power-off zeuge'),
+          ...forEachIn('off', (at) => `@ fault power-off PMX${hasDevice ? at : at + 1}`),
           '@ advance 90s',
         ],
         shown: /^((?:Quorum|Expected|Total|Flags).*:.*)/,
@@ -68,16 +71,16 @@ export function situationOf(command: Command, states: States): Situation {
           ]),
         },
         script: [
-          ...each('stopped', (at) => `PMX1# ha-manager set vm:${IDS[at]} --state stopped`),
-          ...each(
+          ...forEachIn('stopped', (at) => `PMX1# ha-manager set vm:${IDS[at]} --state stopped`),
+          ...forEachIn(
             'recovery',
             (at) =>
               `PMX1# ha-manager rules add node-affinity home --resources vm:${IDS[at]} --nodes PMX${at + 2} --strict 1`,
           ),
           '@ advance 30s',
-          ...each('recovery', (at) => `@ fault power-off PMX${at + 2}`),
+          ...forEachIn('recovery', (at) => `@ fault power-off PMX${at + 2}`),
           '@ advance 3m',
-          ...each('fence', (at) => `@ fault power-off PMX${at + 2}`),
+          ...forEachIn('fence', (at) => `@ fault power-off PMX${at + 2}`),
           '@ advance 90s',
         ],
         shown: /^(service .*)/,
@@ -93,11 +96,12 @@ export function situationOf(command: Command, states: States): Situation {
             (state, at) => `PMX1# pvesr update ${IDS[at]}-0 --schedule '${SCHEDULES[state] ?? '*/5'}'`,
           ),
           '@ advance 11m',
-          ...each('failing', breakJob),
+          ...forEachIn('failing', breakJob),
           '@ advance 5m',
-          ...each('failedOnce', breakJob),
+          ...forEachIn('failedOnce', breakJob),
           '@ advance 5m',
         ],
+        // The columns JobID, LastSync and FailCount.
         shown: /^(?=JobID|\d+-0)(.{8}).{36}(.{19}).{32}(.{11})/,
       };
     case 'zpool':
@@ -110,12 +114,13 @@ export function situationOf(command: Command, states: States): Situation {
             'PMX1# zpool sync tank',
           ],
         },
+        // A `silent` disk returns wrong data (CKSUM), and a `reported` one read errors (READ).
         script: [
-          ...each('silent', (at) => `@ fault corrupt-disk PMX1 ${disk(at)} 20 400`),
-          ...each('reported', (at) => `@ fault disk-errors PMX1 ${disk(at)} 2 0`),
+          ...forEachIn('silent', (at) => `@ fault corrupt-disk PMX1 ${disk(at)} 20 400`),
+          ...forEachIn('reported', (at) => `@ fault disk-errors PMX1 ${disk(at)} 2 0`),
           'PMX1# zpool scrub -w tank',
-          ...each('removed', (at) => `@ fault pull-disk PMX1 ${disk(at)}`),
-          ...each('offline', (at) => `PMX1# zpool offline tank ${disk(at)}`),
+          ...forEachIn('removed', (at) => `@ fault pull-disk PMX1 ${disk(at)}`),
+          ...forEachIn('offline', (at) => `PMX1# zpool offline tank ${disk(at)}`),
           '@ advance 30s',
         ],
         shown: /^\t(NAME.*| +(?:mirror|sd).*)/,
@@ -126,22 +131,23 @@ export function situationOf(command: Command, states: States): Situation {
 export const excerptOf = (printed: string, { shown }: Situation): string[] =>
   printed.split('\n').flatMap((line) => shown.exec(line)?.slice(1).join('').trimEnd() ?? []);
 
-const played = new Map<string, string[]>();
+const excerptCache = new Map<string, string[]>();
 
-function linesOf(command: Command, states: States): string[] {
+function simulatedExcerpt(command: Command, states: States): string[] {
   const key = [command, ...states].join();
-  if (!played.has(key)) {
+  if (!excerptCache.has(key)) {
     const situation = situationOf(command, states);
     const { play } = begin(situation.start);
     play(...situation.script);
-    played.set(key, excerptOf(play(`PMX1# ${command} status`), situation));
+    excerptCache.set(key, excerptOf(play(`PMX1# ${command} status`), situation));
   }
-  return played.get(key) ?? [];
+  return excerptCache.get(key) ?? [];
 }
 
+/** For `pvecm`, `states` is `qdevice` or empty, because the number of votes is drawn at random. */
 type Recipe = readonly [command: Command, asks: readonly [Ask, ...Ask[]], states: string];
 
-/** The states are shuffled. Each recipe has a second fault or oddity, so that spotting the odd line is not enough. */
+/** By difficulty. Each recipe has a second fault or oddity, so that spotting the odd line is not enough. */
 const RECIPES: Readonly<Record<CaseLevel, readonly [Recipe, ...Recipe[]]>> = {
   1: [
     ['pvecm', ['expected', 'total', 'needed'], ''],
@@ -170,15 +176,15 @@ const RECIPES: Readonly<Record<CaseLevel, readonly [Recipe, ...Recipe[]]>> = {
 /** The states of a case and of its twin, in which the quorum is lost or regained, or two parts have changed places. */
 function drawStates([command, , recipe]: Recipe, { int, shuffle }: Random): readonly [States, States] {
   if (command === 'pvecm') {
-    // A QDevice stands between its two nodes.
+    // The voters are the nodes, or a node, the QDevice and the other node.
     const votes = recipe === 'qdevice' ? 3 : int(2, 5);
     const [running, needed] = [int(1, votes), majorityOf(votes)];
-    const first = (count: number): States =>
+    const withRunning = (count: number): States =>
       Array.from(
         { length: votes },
         (_, at) => (recipe && at === 1 ? 'qdevice-' : '') + (at < count ? 'on' : 'off'),
       );
-    return [first(running), first(running < needed ? needed : needed - 1)];
+    return [withRunning(running), withRunning(running < needed ? needed : needed - 1)];
   }
   const states = shuffle(recipe.split(' '));
   const [a, b] = [int(0, 3), int(0, 3)];
@@ -191,12 +197,12 @@ export const outputCases: CaseSource<OutputFacts> = {
     const recipe = random.pick(RECIPES[level]);
     const [command, asks] = recipe;
     const [states, otherStates] = drawStates(recipe, random);
-    const [ask, lines] = [random.pick(asks), linesOf(command, states)];
+    const [ask, lines] = [random.pick(asks), simulatedExcerpt(command, states)];
     // Each vote count is always on the same line, so the twin must ask for another count to have another answer.
     const twin =
       command === 'pvecm' && ask !== 'verdict'
         ? { ask: ask === 'total' ? 'needed' : 'total', lines: differingLines(lines, lines) }
-        : { ask, lines: differingLines(linesOf(command, otherStates), lines) };
+        : { ask, lines: differingLines(simulatedExcerpt(command, otherStates), lines) };
     return output.schema.safeParse({ command, ask, lines, twin }).data;
   },
   shape(facts) {

@@ -22,14 +22,14 @@ import { geometryOf } from '#simulator/zfs/planner/space.ts';
 import { deflateRatio } from '#simulator/zfs/space/allocation.ts';
 import type { Lang } from '../../../authoring.ts';
 import { purposeRule } from '../pool-setup/purpose-text.ts';
-import { vdevAt } from './draft.ts';
-import type { GameView } from './game-view.ts';
 import {
-  doubtFeedback,
-  noQuestionFeedback,
+  idleFeedback,
   optionFeedback,
   otherChangeFeedback,
-} from './question-feedback.ts';
+  uncertainRefusalFeedback,
+} from './change-feedback.ts';
+import { vdevAt } from './draft.ts';
+import type { GameView } from './game-view.ts';
 import { toolTexts } from './texts.ts';
 import type { Feedback } from './tool.ts';
 import type { ToolWithExtras } from './useTool.ts';
@@ -177,7 +177,7 @@ function moveFeedback(
   const text = toolTexts(lang);
   const result = attempt?.result;
   const rule = move?.verb === 'add' ? ruleOf(lang, position.pool, move) : '';
-  const doubt = attempt && doubtFeedback(lang, attempt, position.conditions.facts);
+  const doubt = attempt && uncertainRefusalFeedback(lang, attempt, position.conditions.facts);
   if (doubt) return doubt;
   if (result && !result.ok) {
     // The role's rule already says which redundancy a special vdev needs.
@@ -214,6 +214,6 @@ export function feedbackOf(tool: ToolWithExtras): Feedback {
     return tool.plan && extras
       ? extras.planFeedback(lang, tool.plan)
       : { title: '', body: text('searching') };
-  const rest = position.goal || draft.move ? undefined : noQuestionFeedback(tool);
+  const rest = position.goal || draft.move ? undefined : idleFeedback(tool);
   return selectionFeedback(lang, view) ?? rest ?? moveFeedback(lang, view);
 }

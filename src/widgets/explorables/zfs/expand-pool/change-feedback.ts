@@ -1,6 +1,7 @@
 /**
- * Words the feedback below the picture in "Expand a ZFS pool" for the selected change. An `Attempt` is a `zpool`
- * operation (`move`) with its result, and `facts` marks each value of a pasted pool as `given`, `derived` or `assumed`.
+ * Words the message below the picture in "Expand a ZFS pool": what the change that the user has selected does to the
+ * pool, or why ZFS refuses it. `feedback.ts` chooses among these messages. An `Attempt` is a `zpool` operation with its
+ * result, and `facts` says which values of a pasted pool were read and which are only `assumed`.
  */
 import { usageLimit } from '#course/models/expand-pool/capacity.ts';
 import { claimedBy, gainOf } from '#course/models/expand-pool/change.ts';
@@ -32,7 +33,8 @@ import type { Feedback, Tool } from './tool.ts';
 
 const joined = (...sentences: (string | false | undefined)[]): string => sentences.filter(Boolean).join(' ');
 
-export function noQuestionFeedback({ lang, view, options, isBootPool }: Tool): Feedback {
+/** The hint that is shown while no change is selected. */
+export function idleFeedback({ lang, view, options, isBootPool }: Tool): Feedback {
   const text = toolTexts(lang);
   const { vdevs } = view.pool;
   const title = options.length > 0 ? text('rest') : '';
@@ -44,6 +46,7 @@ export function noQuestionFeedback({ lang, view, options, isBootPool }: Tool): F
   return { title, body: text(vdevs.some(hasParity) ? 'rest.parity' : 'rest.mirror') };
 }
 
+/** Describes an option that adds space, such as a wider RAIDZ or larger disks. */
 export function optionFeedback(
   lang: Lang,
   { kind, vdev, bays, attempts, incoming: [size = 0] }: ExpansionOption,
@@ -54,14 +57,16 @@ export function optionFeedback(
   const hasSmallSpares =
     spares.length > 0 && spares.every((spare) => isLarger(size, smallestDiskBytes(spare)));
   const values = { count: vdev.disks.length + 1, size: diskSizeText(lang, size) };
-  const tolerated = poolSurvival(kind === 'larger' ? [vdev] : vdevs.filter(isData)).guaranteed;
+  const toleratedFailures = poolSurvival(kind === 'larger' ? [vdev] : vdevs.filter(isData)).guaranteed;
   const key = kind === 'all-larger' ? 'larger' : kind;
   const claimed = claimedBy(attempts);
   const body = joined(
     // With less padding in the wider rows, the gain can even exceed the disk's size.
     kind === 'widen' && gainOf(attempts) < size && text('result.widen.less', values),
     text(`result.${key}.body`, values),
-    key === 'larger' && bays === 0 && text(`result.larger.${tolerated > 1 ? 'weaker' : 'unprotected'}`),
+    key === 'larger' &&
+      bays === 0 &&
+      text(`result.larger.${toleratedFailures > 1 ? 'weaker' : 'unprotected'}`),
     claimed > 0 && text('result.claims', { size: decimalText(claimed, lang, 2) }),
     hasSmallSpares && kind !== 'widen' && text('result.smallSpares'),
   );
@@ -82,13 +87,20 @@ function removableText(lang: Lang, setup: OwnPool, attempt: Attempt): string {
 }
 
 /** The feedback for an operation that fails only because of a value that the tool has assumed. */
-export function doubtFeedback(lang: Lang, attempt: Attempt, facts?: PoolFacts): Feedback | undefined {
+export function uncertainRefusalFeedback(
+  lang: Lang,
+  attempt: Attempt,
+  facts?: PoolFacts,
+): Feedback | undefined {
   const text = toolTexts(lang);
   const assumption = assumptionOfRefusal(attempt, facts);
   return assumption && { tone: 'degraded', title: text('doubt'), body: text(`doubt.${assumption}`) };
 }
 
-/** `effect` says what the change's command does if ZFS accepts it. */
+/**
+ * Describes any other change, such as removing a vdev (`remove`), detaching a mirror's disk (`fewer`), attaching one
+ * (`copy`) or adding a disk without redundancy (`single`). `effect` says what its command does if ZFS accepts it.
+ */
 export function otherChangeFeedback(
   lang: Lang,
   { kind, attempts: [attempt], warning }: OtherChange,
@@ -100,11 +112,11 @@ export function otherChangeFeedback(
   if (!attempt) return { ...impossible, body: text(kind === 'parity' ? 'result.parity' : 'result.raidz') };
   const { before, move, result } = attempt;
   const vdev = before.vdevs.find((one) => 'target' in move && vdevName(one) === move.target);
-  const doubt = doubtFeedback(lang, attempt, setup.facts);
-  if (doubt) return doubt;
+  const uncertain = uncertainRefusalFeedback(lang, attempt, setup.facts);
+  if (uncertain) return uncertain;
   if (!result.ok) {
     // ZFS checks the layout last, so its message may name another obstacle.
-    const isHidden =
+    const quotesOtherObstacle =
       ['raidz-present', 'ashift-differs'].includes(result.rule) &&
       certainRefusal(attempt, setup.facts)?.includes('invalid config') === false;
     const isUnprotected = kind === 'remove' && vdev && isEssential(vdev) && vdev.layout.type === 'disk';
@@ -113,7 +125,7 @@ export function otherChangeFeedback(
       text(`rule.${result.rule}`),
       limit > 0 && text('needs.usage', { bytes: zfsSizeText(limit) }),
       result.rule === 'last-vdev' && before.vdevs.some(hasParity) && text('result.neverShrinks'),
-      isHidden && text('result.firstObstacle'),
+      quotesOtherObstacle && text('result.firstObstacle'),
       isUnprotected && text('result.stopgap'),
       kind === 'fewer' && text('result.newPool'),
     );
