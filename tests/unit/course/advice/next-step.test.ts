@@ -28,6 +28,8 @@ import {
 const { path } = course;
 const MODULE_0 = course.modules[0].lessons.map(({ id }) => id);
 const CORE = SHORT_COURSE_LESSONS.map(({ id }) => id);
+/** Makes L1.4 the last deeper lesson of its module, also after an author has added one. */
+const OTHER_DEEPER_READ = read(...LESSONS.filter((id) => /^L1\.(?!4$)/.test(id) && !CORE.includes(id)));
 const SHORT_COURSE_DONE = [...read(...CORE), score('course', 8)];
 /** The first core lesson that the placement test does not ask about in these modules. */
 const firstUntested = (modules: typeof MODULES) =>
@@ -209,9 +211,9 @@ describe('the button', () => {
     [undefined, [...SHORT_COURSE_DONE, ...BUILD_A_CLUSTER], 'Next: Incident drills'],
     [undefined, [...SHORT_COURSE_DONE, DRILLS[0]], 'Continue: Incident drills'],
     [undefined, [...read(...CORE), score('course', 2)], 'Continue: Recap and quiz'],
-    ['clustering/central-management', [], 'Start the short course'],
-    ['clustering/central-management', read('L2.3'), 'Start the short course'],
-    ['clustering/central-management', read('L1.1'), 'Next: Live migration'],
+    ['clustering/central-management', OTHER_DEEPER_READ, 'Start the short course'],
+    ['clustering/central-management', [...OTHER_DEEPER_READ, ...read('L2.3')], 'Start the short course'],
+    ['clustering/central-management', [...OTHER_DEEPER_READ, ...read('L1.1')], 'Next: Live migration'],
     ['zfs/quiz', [], 'Skip the quiz'],
     ['clustering/quiz', [], 'Skip the quiz'],
   ])('has the expected label at the end of %s (%#)', (page, entries, label) => {
@@ -225,8 +227,12 @@ describe('the button', () => {
     ['zfs/copy-on-write', [], 'zfs/pools'],
     ['zfs/pools', read('L1.1', 'L5.2'), 'clustering/live-migration'],
     ['zfs/pools', SHORT_COURSE_DONE, 'zfs-limits/usable-capacity'],
-    ['clustering/central-management', SHORT_COURSE_DONE, 'practice#?quiz=part:1'],
-    ['clustering/central-management', [...SHORT_COURSE_DONE, score('clustering', 8)], 'first-hour'],
+    ['clustering/central-management', [...OTHER_DEEPER_READ, ...SHORT_COURSE_DONE], 'practice#?quiz=part:1'],
+    [
+      'clustering/central-management',
+      [...OTHER_DEEPER_READ, ...SHORT_COURSE_DONE, score('clustering', 8)],
+      'first-hour',
+    ],
     ['zfs/quiz', SHORT_COURSE_DONE, 'first-hour'],
     ['zfs-limits', [], 'zfs-limits/growing'],
     ['zfs-limits', read('L6.3'), 'zfs-limits/usable-capacity'],

@@ -25,6 +25,7 @@ import {
 } from '../advice/learners.ts';
 
 const ADDED = LESSONS.filter(({ added }) => added).map(({ id }) => id);
+const ADDED_CORE = LESSONS.filter(({ added, core }) => added && core).map(({ id }) => id);
 const OLD = LESSONS.filter(({ added }) => !added).map(({ id }) => id);
 const EXERCISES = [
   ...LABS.map((id) => lab(id)),
@@ -67,8 +68,9 @@ describe.each([
   });
 
   it('is offered the added lessons as unread', () => {
-    expect(nextStep(finished, course.path).id).toBe(ADDED[0]);
-    expect(nextStep(reading(finished, [ADDED[0]]), course.path).id).toBe(ADDED[1]);
+    const [first, second] = ADDED_CORE;
+    expect(nextStep(finished, course.path).id).toBe(first);
+    expect(nextStep(reading(finished, [first]), course.path).id).toBe(second);
   });
 
   it('stays finished when an added lesson is read, or the old ones are read again', () => {
