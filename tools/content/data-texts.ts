@@ -35,21 +35,20 @@ function read(file: string): string {
 /** Files with labels quoted verbatim from Proxmox VE, which are skipped. */
 const QUOTED_LABELS_PREFIX = 'i18n/proxmox-ve';
 
+/** The text of a data file, for each language that it may hold. `file` is relative to `content/`. */
+export function dataTextsIn(file: string, source: string): readonly DataText[] {
+  if (file.endsWith('.yaml')) {
+    const data = readYaml(source);
+    return LANGUAGES.map((lang) => ({ file, lang, words: stringsOfLanguage(data, lang).join('\n') }));
+  }
+  const words = stringsIn(JSON.parse(source)).join('\n');
+  return LANGUAGES.filter((lang) => file.endsWith(`${lang}.json`)).map((lang) => ({ file, lang, words }));
+}
+
 /** Returns the text of every data file per language, except the labels quoted from Proxmox VE. */
 export function dataTexts(): readonly DataText[] {
-  const findFiles = (pattern: string) => globSync(pattern, { cwd: CONTENT }).sort();
-  return LANGUAGES.flatMap((lang) => [
-    ...findFiles(`i18n/**/*${lang}.json`)
-      .filter((file) => !file.startsWith(QUOTED_LABELS_PREFIX))
-      .map((file) => ({
-        file,
-        lang,
-        words: stringsIn(JSON.parse(read(file))).join('\n'),
-      })),
-    ...findFiles('**/*.yaml').map((file) => ({
-      file,
-      lang,
-      words: stringsOfLanguage(readYaml(read(file)), lang).join('\n'),
-    })),
-  ]);
+  return globSync(['i18n/**/*.json', '**/*.yaml'], { cwd: CONTENT })
+    .filter((file) => !file.startsWith(QUOTED_LABELS_PREFIX))
+    .sort()
+    .flatMap((file) => dataTextsIn(file, read(file)));
 }

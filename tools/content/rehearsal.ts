@@ -17,6 +17,7 @@ import {
   elementsOf,
   isComponent,
   lessonSlugs,
+  type Page,
   parsePage,
   readPage,
   textOf,
@@ -73,15 +74,17 @@ function estimateSlide(
   };
 }
 
+/** The slides of one lesson. */
+export function rehearsedLesson({ lang, tree, frontMatter }: Page): readonly RehearsedSlide[] {
+  const origin = { lesson: String(frontMatter.id), module: String(frontMatter.module) };
+  return elementsOf(tree)
+    .filter(({ name }) => name === 'Slide')
+    .map((slide) => estimateSlide(lang, slide, origin));
+}
+
 /** Every slide of the lessons in one language, in the order of the deck. */
 export function rehearsedSlides(lang: Lang): readonly RehearsedSlide[] {
-  return lessonSlugs().flatMap((slug) => {
-    const { tree, frontMatter } = readPage(lang, slug);
-    const origin = { lesson: String(frontMatter.id), module: String(frontMatter.module) };
-    return elementsOf(tree)
-      .filter(({ name }) => name === 'Slide')
-      .map((slide) => estimateSlide(lang, slide, origin));
-  });
+  return lessonSlugs().flatMap((slug) => rehearsedLesson(readPage(lang, slug)));
 }
 
 /** Returns the webinar's slides in order, with the demonstration times planned for the webinar. */

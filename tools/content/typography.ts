@@ -72,6 +72,10 @@ export function typographyErrors(lang: Lang, written: string): readonly string[]
   return [...commonErrors(text), ...(lang === 'de' ? germanErrors(text) : englishErrors(text))];
 }
 
+/** The same for Markdown, such as an exercise's texts, whose `code` is exempt. */
+export const markdownTypographyErrors = (lang: Lang, markdown: string): readonly string[] =>
+  typographyErrors(lang, markdown.replace(/`[^`]*`/g, ''));
+
 /** Finds filler phrases such as "in this lesson". */
 export function fillerIn(text: string): readonly string[] {
   return matchesInContext(

@@ -1,6 +1,6 @@
 /** German texts agree on the gender and the wording of recurring terms. */
-import { globSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { filesAndExamples } from '../support/doc-examples.ts';
 
 /** An article or adjective that only a masculine noun takes. The plural and compounds such as "vdev-Typ" do not match. */
 const MASCULINE_VDEV =
@@ -10,14 +10,12 @@ const MASCULINE_VDEV =
 const FAILED_RUN =
   /gescheiterte[nmrs]? \S*(?:lauf|läufe|job|task)|(?:lauf|läufe|job|task|replikation|migration) (?:ist |sind )?gescheitert/gi;
 
-const files = globSync('{content,labs}/**/*.{mdx,mmd,json,yaml}').filter(
-  (path) => !/[\\/.](?:en|released|retired)[\\/.]/.test(path),
+const files = filesAndExamples('{content,labs}/**/*.{mdx,mmd,json,yaml}').filter(
+  ({ path }) => !/[\\/.](?:en|released|retired)[\\/.]/.test(path),
 );
 
 function findAll(pattern: RegExp): string[] {
-  return files.flatMap((path) =>
-    (readFileSync(path, 'utf8').match(pattern) ?? []).map((words) => `${path}: ${words}`),
-  );
+  return files.flatMap(({ path, text }) => (text.match(pattern) ?? []).map((words) => `${path}: ${words}`));
 }
 
 it.each(['Jeder vdev', 'einen neuen vdev', 'der Special-vdev', 'ein eigener vdev', 'als neuen vdev'])(

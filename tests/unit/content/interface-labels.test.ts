@@ -1,18 +1,17 @@
 /** German texts name the controls of the web interface as its German version does. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
+import { filesAndExamples } from '../support/doc-examples.ts';
 
 const read = (path: string): string => readFileSync(path, 'utf8');
-const files = ['content', 'labs'].flatMap((folder) =>
-  readdirSync(folder, { recursive: true }).map((name) => `${folder}/${name}`),
-);
+const files = filesAndExamples('{content,labs}/**/*.{mdx,json,yaml}');
 
 const labels = files
-  .filter((path) => /proxmox-ve.*\.en\.json$/.test(path))
-  .flatMap((path) => {
+  .filter(({ path }) => /proxmox-ve.*\.en\.json$/.test(path))
+  .flatMap(({ path, text }) => {
     const german: Record<string, string> = JSON.parse(read(path.replace('.en.', '.de.')));
-    return Object.entries<string>(JSON.parse(read(path))).map(([key, en]) => ({ en, de: german[key] }));
+    return Object.entries<string>(JSON.parse(text)).map(([key, en]) => ({ en, de: german[key] }));
   });
 
 /** Code, titles of sources, a guide’s messages, and names that only look like a label. "Node" is also the course's German term. */
@@ -41,11 +40,11 @@ function germanIn(value: unknown, isGerman: boolean): string[] {
   return Object.entries(value ?? {}).flatMap(([key, part]) => germanIn(part, isGerman || key === 'de'));
 }
 
-function germanLines(path: string): string[] {
+function germanLines(path: string, text: string): string[] {
   if (/[/.]en[/.]|\/retired\/|proxmox-ve.*json/.test(path)) return [];
-  if (path.endsWith('.mdx')) return read(path).split('\n');
-  if (/\bde\.json$/.test(path)) return germanIn(JSON.parse(read(path)), true);
-  return path.endsWith('.yaml') ? germanIn(parse(read(path)), /\bde\.yaml$/.test(path)) : [];
+  if (path.endsWith('.mdx')) return text.split('\n');
+  if (/\bde\.json$/.test(path)) return germanIn(JSON.parse(text), true);
+  return path.endsWith('.yaml') ? germanIn(parse(text), /\bde\.yaml$/.test(path)) : [];
 }
 
 it('recognises an English label', () => {
@@ -55,8 +54,8 @@ it('recognises an English label', () => {
 });
 
 it('finds no English label in German lessons, questions, exercises and widgets', () => {
-  const found = files.flatMap((path) =>
-    germanLines(path)
+  const found = files.flatMap(({ path, text }) =>
+    germanLines(path, text)
       .flatMap(englishLabels)
       .map((label) => `${path}: ${label}`),
   );

@@ -9,6 +9,7 @@ import {
   readPage,
   slugsOf,
 } from '#tools/content/lesson-page.ts';
+import { EXAMPLE_PAGES, examplePage } from './example-pages.ts';
 
 /**
  * Attributes that determine a component's content. List attributes are compared by their string literals, ignoring
@@ -60,9 +61,12 @@ describe('both languages', () => {
     expect(lessonSlugs().length).toBeGreaterThanOrEqual(6);
   });
 
-  for (const slug of slugsOf('de')) {
+  const slugs = slugsOf('de');
+  const pageOf = (lang, slug) => (slugs.includes(slug) ? readPage(lang, slug) : examplePage(lang, slug));
+
+  for (const slug of new Set([...slugs, ...EXAMPLE_PAGES.map((page) => page.slug)])) {
     it(`${slug}: same headings, components, figures, tables and formulas`, () => {
-      expect(skeleton(readPage('en', slug))).toEqual(skeleton(readPage('de', slug)));
+      expect(skeleton(pageOf('en', slug))).toEqual(skeleton(pageOf('de', slug)));
     });
 
     it(`${slug}: same id, module, slide, minutes, objectives and sources`, () => {
@@ -79,7 +83,7 @@ describe('both languages', () => {
           addresses,
         };
       };
-      expect(facts(readPage('en', slug))).toEqual(facts(readPage('de', slug)));
+      expect(facts(pageOf('en', slug))).toEqual(facts(pageOf('de', slug)));
     });
   }
 

@@ -26,6 +26,7 @@ import {
 import { lengthProblems, lessonLengths } from '#tools/content/lesson-words.ts';
 import { componentSource } from '../support/component-source.ts';
 import { docExample } from '../support/doc-examples.ts';
+import { examplePage } from './example-pages.ts';
 
 /** Components that count as a picture: framed figures, diagrams and widget wrappers. */
 const PICTURES = new Set([
@@ -92,16 +93,15 @@ describe.each(['de', 'en'] as const)('lessons (%s)', (lang) => {
   describe.each(lessonSlugs())('%s', (slug) => checkLesson(readPage(lang, slug), findLesson(slug)));
 });
 
-describe('the example in the manual', () => {
-  const lang = 'en';
+describe.each(['de', 'en'] as const)('the example in the manual (%s)', (lang) => {
   const manual = 'docs/authoring/lessons.md';
   // Cut the course at the example's position, so that later additions do not matter.
   const [start] = readFileSync(COURSE_FILE, 'utf8').split(/^ +- id: (?:L1\.5|M2)\s/m);
   const module = parseCourse(`${start}${docExample(manual, COURSE_FILE)}`).at(-1);
   const lesson = module.lessons.at(-1);
   const slug = lessonSlug(module, lesson);
-  const source = docExample(manual, `content/docs/en/${slug}.mdx`);
-  const page = parsePage(lang, slug, source);
+  const page = examplePage(lang, slug);
+  const { source } = page;
   const attributesOf = (component: string) =>
     elementsOf(page.tree).flatMap(({ name, attributes }) => (name === component ? [attributes] : []));
 

@@ -1,6 +1,6 @@
 /** Forbids pictographic characters, which a system may draw as colour emoji regardless of the style sheet. */
-import { globSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { filesAndExamples } from '../support/doc-examples.ts';
 
 const FILES = '{src,content,labs,public}/**/*.{ts,tsx,js,astro,css,json,yaml,md,mdx,mmd,svg,html}';
 const ALLOWED = new Map([
@@ -21,12 +21,12 @@ it.each(["'▶'", String.raw`'\u25b6'`, String.raw`'\u{25b6}'`, '&#x25B6;', Stri
 );
 
 it('finds no emoji in the sources and the content', () => {
-  const files = globSync(FILES).map((file) => file.replaceAll('\\', '/'));
-  const found = files.flatMap((file) =>
-    pictographsIn(readFileSync(file, 'utf8'))
-      .filter((symbol) => symbol !== ALLOWED.get(file))
-      .map((symbol) => `${file}: ${symbol}`),
+  const files = filesAndExamples(FILES);
+  const found = files.flatMap(({ path, text }) =>
+    pictographsIn(text)
+      .filter((symbol) => symbol !== ALLOWED.get(path))
+      .map((symbol) => `${path}: ${symbol}`),
   );
-  expect(files).toContain('src/widgets/workbench/web-interface/marks.ts');
+  expect(files.map(({ path }) => path)).toContain('src/widgets/workbench/web-interface/marks.ts');
   expect(found).toEqual([]);
 });

@@ -25,17 +25,16 @@ const captures = (text: string, pattern: RegExp): string[] =>
   [...text.matchAll(pattern)].map(([, one]) => one);
 const proseOf = (page: string): string => read(page).replace(/^(`{3,})[\s\S]*?^\1$/gm, '');
 
-it('the examples import only the entry modules, texts and each other', () => {
+it('the examples import only the entry modules, and texts as `#content/…`', () => {
   const imports = globSync(['docs/**/*.md', '{README,CONTRIBUTING}.md']).flatMap((page) => {
     const blocks = [...read(page).matchAll(/^(`{3,})\w*(?: title="([^"]+)")?\n([\s\S]*?)^\1$/gm)];
-    const titles = blocks.map(([, , title]) => title);
     return blocks
       .flatMap(([, , title = '', code]) =>
         captures(code, /(?:from |import[ (])['"]([.#][^'"]+)/g).map((target) =>
           target.startsWith('#') ? target : posix.join(title, '..', target),
         ),
       )
-      .filter((file) => !titles.includes(file) && !/content\/i18n\/.+\.json$/.test(file));
+      .filter((file) => !/^#content\/i18n\/.+\.json$/.test(file));
   });
   expect(new Set(imports)).toEqual(new Set(ENTRIES));
 });

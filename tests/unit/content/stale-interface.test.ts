@@ -3,8 +3,8 @@
  * node joins or leaves, and the green arrows that a failed node's guests keep for five minutes. The count "Online"
  * at the top of that page has a green tick even if a node is down.
  */
-import { globSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { filesAndExamples } from '../support/doc-examples.ts';
 
 const SUMMARY =
   /(Datacenter|Rechenzentrum) → (Summary|Übersicht)|datacenter’s summary|Übersicht des Rechenzentrums/i;
@@ -35,10 +35,10 @@ it.each([
 });
 
 it('no page, exercise, question or interface text names one of them without its warning', () => {
-  const found = globSync('{content,labs}/**/*.{mdx,yaml,json}')
-    .filter((path) => !/\b(released|retired)\b/.test(path))
-    .flatMap((path) =>
-      readFileSync(path, 'utf8')
+  const found = filesAndExamples('{content,labs}/**/*.{mdx,yaml,json}')
+    .filter(({ path }) => !/\b(released|retired)\b/.test(path))
+    .flatMap(({ path, text }) =>
+      text
         .split('\n')
         .filter(isUnguarded)
         .map((paragraph) => `${path}: ${paragraph}`),

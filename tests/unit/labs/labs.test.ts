@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { LANGUAGES } from '#i18n/language.ts';
 import { CATALOG } from '#site/exercises/index.ts';
-import { typographyErrors } from '#tools/content/typography.ts';
+import { markdownTypographyErrors } from '#tools/content/typography.ts';
 
 /** Returns every string in a tree as a [path, text] pair. */
 function leaves(value, path = '') {
@@ -19,9 +19,8 @@ describe.each(CATALOG)('$id', ({ source }) => {
   });
 
   it('follows the typography of the course', () => {
-    const prose = (text) => text.replace(/`[^`]*`/g, '');
     expect(
-      texts.flatMap(([lang, found]) => found.flatMap(([, text]) => typographyErrors(lang, prose(text)))),
+      texts.flatMap(([lang, found]) => found.flatMap(([, text]) => markdownTypographyErrors(lang, text))),
     ).toEqual([]);
   });
 });

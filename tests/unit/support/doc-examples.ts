@@ -1,5 +1,6 @@
 /** The examples in the manual, so that a test runs exactly what a reader copies. */
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
+import { matchesGlob } from 'node:path';
 
 const BLOCK = /^(`{3,})\w+ title="([^"]+)"\n([\s\S]*?)^\1$/gm;
 
@@ -15,3 +16,19 @@ export function docExample(page: string, title: string): string {
   if (text === undefined) throw new Error(`${page} has no code block with title="${title}".`);
   return text;
 }
+
+/** Lists the files that match a glob pattern. */
+export type FileFinder = (pattern: string) => { readonly path: string; readonly text: string }[];
+
+/** The examples of the whole manual whose title, the path that they are meant for, matches. */
+export const exampleFiles: FileFinder = (pattern) =>
+  globSync('docs/**/*.md')
+    .flatMap((page) => [...docExamples(page)])
+    .filter(([path]) => matchesGlob(path, pattern))
+    .map(([path, text]) => ({ path, text }));
+
+export const projectFiles: FileFinder = (pattern) =>
+  globSync(pattern).map((path) => ({ path: path.replaceAll('\\', '/'), text: readFileSync(path, 'utf8') }));
+
+/** For a rule that the manual's examples must follow as the project's files do. */
+export const filesAndExamples: FileFinder = (pattern) => [...projectFiles(pattern), ...exampleFiles(pattern)];

@@ -1,5 +1,4 @@
 /** The manual's example widget and figure run, and its list of explorables is complete. */
-import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { render } from 'preact-render-to-string';
@@ -52,18 +51,6 @@ test.each([FIGURE_MANUAL, 'tests/released/manual/figure.txt'])(
     expect([result, handles]).toEqual(['6 hours are lost.', []]);
   },
 );
-
-test('the figure in the manual passes the formatter', () => {
-  const input = docExample(FIGURE_MANUAL, FIGURE_FILE);
-  const biome = [
-    'node_modules/@biomejs/biome/bin/biome',
-    'check',
-    '--write',
-    '--stdin-file-path',
-    FIGURE_FILE,
-  ];
-  expect(execFileSync(process.execPath, biome, { input, encoding: 'utf8' })).toBe(input);
-});
 
 test('the manual describes every explorable, and its example names two of them', () => {
   const manual = 'docs/authoring/explorables.md';

@@ -16,6 +16,7 @@ import {
   slugsOf,
   stringsIn,
 } from '#tools/content/lesson-page.ts';
+import { projectFiles } from '../../support/doc-examples.ts';
 import { actionsInPage, GUIDES } from './sections.ts';
 
 const read = (path) => readFileSync(path, 'utf8');
@@ -92,9 +93,9 @@ function inUnplayedSteps() {
   });
 }
 
-function inInterfaceTexts() {
-  return globSync('content/i18n/*.json').flatMap((path) =>
-    Object.entries(JSON.parse(read(path))).flatMap(([key, text]) =>
+function inInterfaceTexts(filesOf) {
+  return filesOf('content/i18n/*.json').flatMap(({ path, text: json }) =>
+    Object.entries(JSON.parse(json)).flatMap(([key, text]) =>
       inTexts(`${path.replace(/\.?(de|en)\.json$/, '')}#${key}`, stringsIn(text)),
     ),
   );
@@ -103,10 +104,10 @@ function inInterfaceTexts() {
 /** Search terms, old anchors and the recordings' results are no advice. */
 const NO_ADVICE = /^content\/(search|old-anchors|conformance)\./;
 
-function inDataFiles() {
-  return globSync(['content/*.{yaml,json}', 'content/quizzes/**/*.yaml'])
-    .filter((path) => !NO_ADVICE.test(path))
-    .flatMap((path) => inTexts(path, stringsIn(parse(read(path)))));
+function inDataFiles(filesOf) {
+  return filesOf('content/{*.{yaml,json},quizzes/**/*.yaml}')
+    .filter(({ path }) => !NO_ADVICE.test(path))
+    .flatMap(({ path, text }) => inTexts(path, stringsIn(parse(text))));
 }
 
 function inScripts() {
@@ -118,9 +119,9 @@ function inScripts() {
   ];
 }
 
-function inLabTexts() {
-  return globSync('labs/**/{de,en}.yaml').flatMap((path) =>
-    inTexts(dirname(path), stringsIn(parse(read(path)))),
+function inLabTexts(filesOf) {
+  return filesOf('labs/**/{de,en}.yaml').flatMap(({ path, text }) =>
+    inTexts(dirname(path), stringsIn(parse(text))),
   );
 }
 
@@ -128,26 +129,21 @@ function inLabTexts() {
 const PROGRAMS = /^src\/(shell|simulator\/(?!zfs\/planner))/;
 
 /** Finds the string literals that begin with a dangerous command. Only its kind counts, because the rest is computed. */
-function inCode() {
-  return globSync(['src/**/*.{ts,tsx,astro}', 'labs/**/*.ts'])
-    .filter((path) => !PROGRAMS.test(path))
-    .flatMap((path) => {
-      const code = read(path).replace(/^\s*(\/\/|\/?\*).*/gm, '');
+function inCode(filesOf) {
+  return filesOf('{src/**/*.{ts,tsx,astro},labs/**/*.ts}')
+    .filter(({ path }) => !PROGRAMS.test(path))
+    .flatMap(({ path, text: source }) => {
+      const code = source.replace(/^\s*(\/\/|\/?\*).*/gm, '');
       const literals = literalsIn(code.match(/(['"`])[^\n]*?\1/g)?.join() ?? '');
       const commands = literals.filter((text) => text.includes(' ')).flatMap(dangerousIn);
       return at(dirname(path), commands.map(kindOf));
     });
 }
 
+/** Scans the texts, data and code that `filesOf` finds: the project's files, or the manual's examples. */
+export const inFiles = (filesOf) =>
+  [inInterfaceTexts, inDataFiles, inLabTexts, inCode].flatMap((find) => find(filesOf));
+
 export function findDangerousCommands() {
-  return [
-    inPages,
-    inVerify,
-    inUnplayedSteps,
-    inInterfaceTexts,
-    inDataFiles,
-    inScripts,
-    inLabTexts,
-    inCode,
-  ].flatMap((find) => find());
+  return [...inPages(), ...inVerify(), ...inUnplayedSteps(), ...inScripts(), ...inFiles(projectFiles)];
 }
