@@ -7,7 +7,13 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { LANGUAGES } from '#i18n/language.ts';
 import { exampleFiles } from '../support/doc-examples.ts';
 
-const SETTINGS = ['.gitignore', 'biome.json', 'package.json', 'tools/spelling/*.json', 'content/words.*.txt'];
+const SETTINGS = [
+  '.gitignore',
+  'biome.json',
+  'package.json',
+  'tools/{check,spelling}/*.{json,jsonc}',
+  'content/words.*.txt',
+];
 const root = mkdtempSync(join(tmpdir(), 'quorate-examples-'));
 
 beforeAll(() => {

@@ -18,7 +18,7 @@ export function docExample(page: string, title: string): string {
 }
 
 /** Lists the files that match a glob pattern. */
-export type FileFinder = (pattern: string) => { readonly path: string; readonly text: string }[];
+type FileFinder = (pattern: string) => { readonly path: string; readonly text: string }[];
 
 /** The examples of the whole manual whose title, the path that they are meant for, matches. */
 export const exampleFiles: FileFinder = (pattern) =>
