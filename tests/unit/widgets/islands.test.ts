@@ -1,6 +1,7 @@
 /** Every component at the root of a Preact tree is wrapped in `withErrorBoundary`. */
 import { globSync, readFileSync } from 'node:fs';
-import path from 'node:path';
+import { createRequire } from 'node:module';
+import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { componentsOf, readWidgets } from '#site/build/declarations.ts';
 
@@ -17,7 +18,7 @@ function isProtected(file: string, name: string): boolean {
   const source = read(file);
   const target = new RegExp(`^import ${name}\\b[^;]*? from '(.+)'`, 'm').exec(source)?.[1];
   return target
-    ? read(path.join(file, '..', target)).includes('\nexport default withErrorBoundary(')
+    ? read(createRequire(resolve(file)).resolve(target)).includes('\nexport default withErrorBoundary(')
     : source.includes(`const ${name} = withErrorBoundary(`);
 }
 
