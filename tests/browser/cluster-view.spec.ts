@@ -4,14 +4,13 @@ import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibil
 import { button } from './support/buttons.ts';
 import { test } from './support/test.ts';
 import { tabTo } from './support/widgets.ts';
+import { control } from './support/workbench.ts';
 
 const WORDS = {
   running: 'Laufend',
   missing: 'Nicht simuliert',
   folder: 'Ordner-Ansicht',
 };
-
-const control = (page: Page, name: string) => page.locator(`[data-control="${name}"]`);
 
 async function openSandbox(page: Page, root = '/en/'): Promise<void> {
   await page.addInitScript(() => {

@@ -2,7 +2,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { caseNumberOf, parseCase } from '#course/drill/case-number.ts';
 import { namesOf } from '#course/exercise/ticket-names.ts';
 import { ticketSummaries } from '#site/exercises/tickets.ts';
-import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { expectAccessible, expectNoSidewaysScroll } from './support/accessibility.ts';
 import { button, press } from './support/buttons.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
@@ -30,11 +30,6 @@ async function reachAndEnter(page: Page, element: Locator, text = ''): Promise<v
     }
   }
   throw new Error(`The keyboard does not reach ${element}.`);
-}
-
-async function expectAccessible(page: Page, within?: string): Promise<void> {
-  await expectNoViolations(page, { within });
-  await expectNoSidewaysScroll(page);
 }
 
 test('a drill is solved by keyboard at 320 px, across a closed tab and both languages', async ({

@@ -1,18 +1,11 @@
 /** The incidents of the practical exam, and the certificate that follows them. */
 import { expect, type Page } from '@playwright/test';
-import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { expectAccessibleAndFitsPhone, expectNoViolations } from './support/accessibility.ts';
 import { button, press } from './support/buttons.ts';
 import { examBeforeLastIncident } from './support/exam.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { enterLine } from './support/terminal.ts';
 import { test } from './support/test.ts';
-
-async function expectAccessible(page: Page, within: string): Promise<void> {
-  await expectNoViolations(page, { within });
-  await page.setViewportSize({ width: 320, height: 640 });
-  await expectNoSidewaysScroll(page);
-  await page.setViewportSize({ width: 1366, height: 768 });
-}
 
 async function submit(page: Page, cause: string): Promise<void> {
   await press(page, 'Submit');
@@ -49,7 +42,7 @@ test('an incident cannot be undone, and a retry after failing gets a different o
   ).toHaveCount(0);
   await expect(page.locator('.term-report, [type=range]')).toHaveCount(0);
   await page.keyboard.press('Escape');
-  await expectAccessible(page, '.wb-toolbar, [data-pane=guide]');
+  await expectAccessibleAndFitsPhone(page, '.wb-toolbar, [data-pane=guide]');
   await enterLine(page, 'echo first-$((6*7))');
   await expect(page.locator('.term-panel')).toContainText('first-42');
 
@@ -69,7 +62,7 @@ test('an incident cannot be undone, and a retry after failing gets a different o
   await expect(page.getByText('Not passed. You can try again')).toBeVisible();
   await press(page, 'Continue to the overview');
   await expect(page.locator('.exam-incidents')).toContainText('1 of 2 passed');
-  await expectAccessible(page, 'main');
+  await expectAccessibleAndFitsPhone(page, 'main');
   await press(page, 'Repeat with a new incident');
   await expect(page.locator('.drill-ticket h2')).toBeFocused();
   await expect(page.locator('.drill-ticket h2')).not.toHaveText(title);
@@ -95,7 +88,7 @@ test.describe('with print', () => {
     await expect(page.getByRole('heading', { name: 'You have passed the exam' })).toBeFocused();
     await page.getByLabel('Name on the certificate').fill('W'.repeat(80));
     await expect(page.locator('.certificate').getByText('fixed', { exact: true })).toHaveCount(2);
-    await expectAccessible(page, 'main');
+    await expectAccessibleAndFitsPhone(page, 'main');
     await page.emulateMedia({ media: 'print' });
     expect(await page.locator('body').innerText()).toBe(await page.locator('.certificate').innerText());
     expect(await printedPages(page)).toBe(1);

@@ -1,6 +1,7 @@
 /** The player of the live figures. What each frame shows is tested in `tests/unit/widgets/figures/`. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { recordAnnouncements } from './support/announcements.ts';
+import { press } from './support/buttons.ts';
 import { test } from './support/test.ts';
 import { tabTo } from './support/widgets.ts';
 
@@ -42,7 +43,7 @@ test('a figure plays while it is in view, and the reader hears each press, step 
     .poll(() => said.join())
     .toMatch(/Done: Cut the cable.*PMX2 hears nothing.*Next: Start the shop on PMX2/);
   await expect(figure.getByRole('button', { name: 'Start the shop on PMX2' })).toBeFocused();
-  await figure.getByRole('button', { name: 'Again' }).press('Enter');
+  await press(figure, 'Again');
   await expect(figure.getByRole('button', { name: 'Cut the cable' })).toBeVisible();
   for (const name of ['Pause', 'Play']) await figure.getByRole('button', { name }).click();
   await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));

@@ -5,10 +5,10 @@ import { collectPageErrors } from './support/page-errors.ts';
 import { goToNextStep } from './support/task-pane.ts';
 import { enterLine } from './support/terminal.ts';
 import { test } from './support/test.ts';
+import { control } from './support/workbench.ts';
 
 test.use({ sharesContext: false, viewport: { width: 1366, height: 768 } });
 
-const control = (page: Page, name: string) => page.locator(`[data-control="${name}"]`);
 const title = (page: Page) => page.locator('.guide h2');
 
 /** Opens a page without its scripts. The returned function lets them load, and waits for the lab to start. */

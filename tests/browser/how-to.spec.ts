@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { expectNoViolations } from './support/accessibility.ts';
-import { button } from './support/buttons.ts';
+import { button, press } from './support/buttons.ts';
 import { CONTENT, CONTROLS } from './support/how-to.ts';
 import { test } from './support/test.ts';
 
@@ -22,7 +22,7 @@ test('the keyboard leads from the index to a guide, its exercise and back', asyn
   await follow('A disk of rpool has failed, from which the node boots');
   await page.waitForURL(/replace-boot-disk/);
   await expect(page.locator('.guide-deciding').first()).toContainText('FAULTED');
-  await page.getByRole('button', { name: 'No, they are different or missing' }).press('Enter');
+  await press(page, 'No, they are different or missing');
   await expect(page.getByRole('link', { name: 'admin guide’s steps' })).toHaveAttribute('href', /pve-docs/);
   await expectNoViolations(page, { within: '.guide-verdict:not([hidden])' });
   await follow('Practise this');
@@ -136,7 +136,7 @@ test('the update guide hides the checks for other clusters, and leads on to the 
 
   await fieldOf(page, 'ct').fill('105');
   await page.locator('[name=replica]:visible').first().fill('hv02');
-  await page.getByRole('button', { name: 'Now update hv02' }).press('Enter');
+  await press(page, 'Now update hv02');
   await expect(page.getByRole('heading', { name: 'Checks' })).toBeFocused();
   await expect(page.getByRole('heading', { name: 'Checks' })).toBeInViewport();
   await expect(rowOf(page, 'pct migrate')).toContainText('Shell: hv02 pct migrate {CT} hv01');

@@ -1,4 +1,5 @@
 import { expect } from '@playwright/test';
+import { press } from './support/buttons.ts';
 import { stopReadingTime } from './support/clock.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
@@ -17,7 +18,7 @@ for (const storage of ['full', 'denied']) {
     await page.goto('/en/availability/formula/');
     await page.locator('header starlight-theme-select select').selectOption('dark');
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-    await page.getByRole('button', { name: 'Mark as read' }).press('Enter');
+    await press(page, 'Mark as read');
     await expect(page.locator('.agenda [data-lesson="L2.1"] .read-mark')).toBeVisible();
     await expect(page.getByRole('alert')).toContainText('be saved');
     await expect(page.locator('.mark-read-note')).toContainText('does not allow storing');

@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { recordAnnouncements } from './support/announcements.ts';
+import { press } from './support/buttons.ts';
 import { openFully } from './support/quiet-network.ts';
 import { test } from './support/test.ts';
 
@@ -51,7 +52,7 @@ test('the picture works by keyboard at 320 px, and its menu leaves the drawing v
   await expect(cable).toBeFocused();
   await expect(cable).toHaveAttribute('data-tone', 'degraded');
 
-  await page.getByRole('button', { name: 'Strom trennen: PMX2' }).press('Enter');
+  await press(page, 'Strom trennen: PMX2');
   await expect(page.getByRole('button', { name: 'Einschalten: PMX2' })).toBeFocused();
   await expectNoSidewaysScroll(page);
 });

@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import { EXAMPLE } from '#widgets/activities/my-cluster/example.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { press } from './support/buttons.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
 
@@ -13,19 +14,19 @@ test('a pasted cluster gets a verdict and a fix, and is shared without its names
   await expect(page.locator('astro-island[ssr]:has(#my-cluster)')).toHaveCount(0);
   await page.getByRole('textbox', { name: 'Command output' }).focus();
   await page.keyboard.insertText(`<img src=x> secret remark\n${EXAMPLE}`);
-  await page.getByRole('button', { name: 'Analyse' }).press('Enter');
+  await press(page, 'Analyse');
   await expect(page.getByRole('heading', { name: 'Report for “office”' })).toBeFocused();
   await expect(finished).toBeVisible();
   await expect(page.locator('#mc-verdict')).toContainText(/Action needed.*critical risk/);
   await expect(page.locator('#mc-verdict')).toBeInViewport();
   await expect(page.getByText('The data is from 2 March 2026')).toBeInViewport();
-  await page.getByRole('button', { name: 'Copy link' }).press('Enter');
+  await press(page, 'Copy link');
   await expect(page.getByText('Names and addresses were replaced')).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
 
   const risk = page.locator('#mc-risk-loneDisk');
-  await risk.getByRole('button', { name: 'Try this fix' }).press('Enter');
-  await risk.getByRole('button', { name: 'Copy for atlas' }).press('Enter');
+  await press(risk, /^Try this fix/);
+  await press(risk, 'Copy for atlas');
   await expect(risk.getByText('Copied.')).toBeVisible();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/^zpool attach 'tank' 'sdc'/);
   await expect(risk).toContainText('the fix removes this risk');

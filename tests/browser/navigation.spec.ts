@@ -1,6 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { SECTIONS } from '#site/navigation/sections.ts';
 import { expectNoViolations } from './support/accessibility.ts';
+import { press } from './support/buttons.ts';
 import { test } from './support/test.ts';
 
 const sectionsOf = (page: Page): Locator => page.getByRole('banner').getByRole('navigation');
@@ -45,7 +46,7 @@ test('the header fits every width in both languages', async ({ page }) => {
       expect(overflow, `${address} at ${width} px`).toBe(0);
     }
   }
-  await page.getByRole('button', { name: 'Menu' }).press('Enter');
+  await press(page, 'Menu');
   await expectNoViolations(page, { within: 'header.header, .sidebar' });
 });
 
@@ -63,7 +64,7 @@ test.describe('at 320 px without JavaScript', () => {
         'color',
         await skip.evaluate((link) => getComputedStyle(link).backgroundColor),
       );
-      await page.getByRole('button', { name: 'Menu' }).press('Enter');
+      await press(page, 'Menu');
       for (const name of ['Course', 'Practice', 'guides', 'Tools', 'Webinar', 'Progress', 'node down']) {
         await page.keyboard.press('Tab');
         await expect(page.locator(':popover-open').getByRole('link', { name })).toBeFocused();

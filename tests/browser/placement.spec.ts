@@ -6,7 +6,8 @@ import { shownOrder } from '#course/quiz/shuffle.ts';
 import { COURSE, LESSONS, PLACEMENT_QUESTIONS } from '#site/course/course-map.ts';
 import { localBank } from '#site/quizzes/bank.ts';
 import { placementModules } from '#site/quizzes/placement.ts';
-import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { expectAccessible } from './support/accessibility.ts';
+import { press } from './support/buttons.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
 
@@ -29,11 +30,6 @@ async function keysOf(page: Page): Promise<string[]> {
   });
 }
 
-async function expectAccessible(page: Page): Promise<void> {
-  await expectNoViolations(page, { within: 'main' });
-  await expectNoSidewaysScroll(page);
-}
-
 test('the placement test works by keyboard, survives a reload and moves the start', async ({ page }) => {
   const complaints = collectPageErrors(page);
   await page.setViewportSize({ width: 320, height: 640 });
@@ -45,9 +41,9 @@ test('the placement test works by keyboard, survives a reload and moves the star
   await start.press('Enter');
   const legend = page.locator('.placement legend');
   await expect(legend).toBeFocused();
-  await page.getByRole('button', { name: 'Answer and continue' }).press('Enter');
+  await press(page, 'Answer and continue');
   await expect(page.locator('.question-verdict')).toContainText('Select an answer');
-  await expectAccessible(page);
+  await expectAccessible(page, 'main');
   await legend.focus();
 
   const keys = await keysOf(page);
@@ -79,7 +75,7 @@ test('the placement test works by keyboard, survives a reload and moves the star
   await expect(page.locator('.answer-review summary')).toHaveCount(keys.filter((key) => key === '0').length);
   await page.locator('.answer-review summary').first().press('Enter');
   await expect(page.locator('.answer-review .question')).toBeVisible();
-  await expectAccessible(page);
+  await expectAccessible(page, 'main');
 
   await page.goto('/en/progress/');
   await expect(page.getByRole('main').getByRole('link', { name: /placement test/ })).toBeVisible();
@@ -87,7 +83,7 @@ test('the placement test works by keyboard, survives a reload and moves the star
   await expect(page.locator('[data-list=repeat]')).toHaveCount(0);
   await expect(page.locator('a[data-next-step]')).toHaveText(next);
   await expect(page.locator('[data-total=lessons]')).toHaveCount(0);
-  await expectAccessible(page);
+  await expectAccessible(page, 'main');
   await page.goto('/en/');
   await expect(page.locator('a[data-next-step]')).toHaveText(next);
   await expect(page.locator('.path [data-stop=core]')).toContainText(/min left · you can skip \d+/);

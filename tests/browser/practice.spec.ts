@@ -1,7 +1,7 @@
 /** The practice page on a phone. Its rules are tested in `tests/unit/course/practice/`. */
 import { expect, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { button } from './support/buttons.ts';
+import { button, press } from './support/buttons.ts';
 import { test } from './support/test.ts';
 
 test.use({ viewport: { width: 390, height: 844 } });
@@ -43,13 +43,13 @@ test('a round of pictures, questions and cards is played by keyboard, and contin
     if (await result.isVisible()) break;
     if (step === 2) {
       await page.goBack();
-      await page.getByRole('button', { name: 'Continue the round' }).press('Enter');
+      await press(page, 'Continue the round');
     }
     if (step === 3) await page.reload();
     await expect(stepsOf(page)).toHaveCount(step);
     await expect(formOf(page)).toBeVisible();
     if (await page.locator('form.card').isVisible()) {
-      await page.getByRole('button', { name: 'Show answer' }).press('Enter');
+      await press(page, 'Show answer');
       await expect(button(page, 'Well')).toBeFocused();
       if (++cards === 1) await expectNoViolations(page, { within: '.practice', state: 'card' });
     } else await answer(page);

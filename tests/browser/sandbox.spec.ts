@@ -7,6 +7,7 @@ import { startSimulation } from '#shell/simulation.ts';
 import { explorationRun } from '../unit/course/run/long-runs.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { recordAnnouncements } from './support/announcements.ts';
+import { press } from './support/buttons.ts';
 import { resumePageClock, stopPageClock } from './support/clock.ts';
 import type { Network } from './support/network.ts';
 import { collectPageErrors } from './support/page-errors.ts';
@@ -40,8 +41,8 @@ async function build(page: Page, { nodes = '', hasWork = false } = {}): Promise<
   const form = page.locator('.begin');
   await form.locator('summary').press('Enter');
   if (nodes) await form.getByLabel('Nodes').selectOption(nodes);
-  await form.getByRole('button', { name: 'Build this cluster' }).press('Enter');
-  if (hasWork) await page.getByRole('button', { name: 'Discard and start again' }).press('Enter');
+  await press(form, 'Build this cluster');
+  if (hasWork) await press(page, 'Discard and start again');
   await expect(form.getByRole('status')).toHaveText('The new cluster is running.');
 }
 

@@ -4,6 +4,7 @@ import { DUAL_NODE } from '#course/start/presets.ts';
 import type { Start } from '#course/start/start.ts';
 import { SEVEN_NODES } from '../unit/course/start/custom-cluster.ts';
 import { expectNoViolations } from './support/accessibility.ts';
+import { press } from './support/buttons.ts';
 import { test } from './support/test.ts';
 import { chooseInMenu } from './support/workbench.ts';
 
@@ -50,7 +51,7 @@ test('a run of ten days shows its progress and can be cancelled by keyboard', as
   await page.goto(linkTo(DUAL_NODE, 10 * 86_400_000));
   const notice = page.locator('.scene-notice');
   await expect(notice.getByRole('progressbar', { name: 'Restoring the saved run' })).toBeVisible();
-  await notice.getByRole('button', { name: 'Cancel' }).press('Enter');
+  await press(notice, 'Cancel');
   await expect(notice).toContainText('You stopped loading the run at');
   await expect(notice.getByRole('button', { name: 'Load again' })).toBeFocused();
   await expectNoViolations(page, { within: '.scene-notice' });

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { loadExercise } from '#site/exercises/index.ts';
-import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { expectAccessibleAndFitsPhone } from './support/accessibility.ts';
 import { press } from './support/buttons.ts';
 import { nearlyPassedExam } from './support/exam.ts';
 import { LabDriver } from './support/lab-driver.ts';
@@ -9,13 +9,6 @@ import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
 
 const joinCluster = await loadExercise('LAB-01', 'de');
-
-async function expectAccessible(page: Page): Promise<void> {
-  await expectNoViolations(page, { within: 'main' });
-  await page.setViewportSize({ width: 320, height: 640 });
-  await expectNoSidewaysScroll(page);
-  await page.setViewportSize({ width: 1366, height: 768 });
-}
 
 async function chooseFile(page: Page, buffer: Buffer): Promise<void> {
   const chooser = page.waitForEvent('filechooser');
@@ -68,13 +61,13 @@ test('a lab and an exam survive a closed tab, and export, delete and import', as
   while ((await page.locator('.question [type=radio]').count()) === 0) await press(page, 'Weiter');
   await page.keyboard.press('1');
   await page.getByRole('checkbox', { name: 'Für später markieren' }).press('Space');
-  await page.getByRole('button', { name: 'Zeit verlängern' }).press('Enter');
-  await expectAccessible(page);
+  await press(page, /^Zeit verlängern/);
+  await expectAccessibleAndFitsPhone(page, 'main');
   await page.close({ runBeforeUnload: true });
 
   page = await context.newPage();
   await expectKept(page, startedMs);
-  await expectAccessible(page);
+  await expectAccessibleAndFitsPhone(page, 'main');
   const download = page.waitForEvent('download');
   await press(page, 'Export');
   const file = readFileSync(await (await download).path());
@@ -108,7 +101,7 @@ test('the practical part resumes, is graded on its cluster and ends in a certifi
   await page.keyboard.press('Enter');
   await expect(page.locator('.exam-count')).toHaveText('8 of 10 tasks complete');
   await expect(page.locator('.guide-result')).toContainText('Complete: The VM replicates');
-  await expectAccessible(page);
+  await expectAccessibleAndFitsPhone(page, 'main');
   await press(page, 'Next task');
   await expect(page.locator('.guide h2')).toBeFocused();
   await press(page, '8 of 10 tasks complete');
@@ -118,14 +111,14 @@ test('the practical part resumes, is graded on its cluster and ends in a certifi
   await page.reload();
   await page.getByLabel('Data loss in s').fill(`${Math.round(failover.lostS)} s`);
   await expect(page.locator('.exam-count')).toHaveText('8 of 10 tasks complete');
-  await expectAccessible(page);
+  await expectAccessibleAndFitsPhone(page, 'main');
   await press(page, 'Submit');
   await press(page, 'Submit now');
   await expect(page.getByRole('heading', { name: 'You have passed the exam' })).toBeFocused();
   await page.getByLabel('Name on the certificate').fill('<b>Test</b>');
   await page.locator('.answer-review summary').first().press('Enter');
   await expect(page.locator('.answer-review .question')).toBeVisible();
-  await expectAccessible(page);
+  await expectAccessibleAndFitsPhone(page, 'main');
   await page.emulateMedia({ media: 'print' });
   expect(await page.locator('body').innerText()).toBe(await page.locator('.certificate').innerText());
   await expect(page.locator('.certificate')).toContainText(/self-assessment<b>Test<\/b>/);

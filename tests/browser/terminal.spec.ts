@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { recordAnnouncements } from './support/announcements.ts';
+import { press } from './support/buttons.ts';
 import { enterLine } from './support/terminal.ts';
 import { test } from './support/test.ts';
 import { chooseInMenu } from './support/workbench.ts';
@@ -193,7 +194,7 @@ for (const [kind, rows] of [
     await input.pressSequentially('seq 100');
     await input.press('Enter');
     await expect(line(/^100\s*$/)).toBeInViewport();
-    await page.getByRole('button', { name: 'Go to start of output' }).press('Enter');
+    await press(page, 'Go to start of output');
     await expect(line(/seq.100/)).toBeInViewport({ ratio: 0.9 });
     await input.press('x');
     await expect(line(/^100\s*$/)).toBeInViewport();

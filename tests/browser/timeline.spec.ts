@@ -2,6 +2,7 @@ import { expect } from '@playwright/test';
 import { encodeRun } from '#course/run/saved-run.ts';
 import { startSimulation } from '#shell/simulation.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { press } from './support/buttons.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
 import { tabTo } from './support/widgets.ts';
@@ -46,10 +47,10 @@ test('a what-if run shows the alternative outcome, by keyboard', async ({ page }
   await page.setViewportSize({ width: 320, height: 640 });
   await expectNoSidewaysScroll(page);
 
-  await other.getByRole('button', { name: 'Mit diesem Lauf weitermachen' }).press('Enter');
+  await press(other, 'Mit diesem Lauf weitermachen');
   await agreeToDiscard(page);
   await expect(timeline.locator('.timeline > .timeline-outages')).toContainText(AWAY);
-  await other.getByRole('button', { name: 'Vergleich schließen' }).press('Enter');
+  await press(other, 'Vergleich schließen');
   await expect(other).toHaveCount(0);
   expect(complaints).toEqual([]);
 });

@@ -1,13 +1,14 @@
 import { expect, type Page } from '@playwright/test';
 import { LESSONS } from '../unit/widgets/activities/transcript/lesson-sessions.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { button } from './support/buttons.ts';
+import { button, press } from './support/buttons.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
 import { tabTo } from './support/widgets.ts';
 import {
   agreeToDiscard,
   chooseInMenu,
+  control,
   expectPanesInViewport,
   expectPictureReady,
   paneTab,
@@ -76,7 +77,7 @@ test('a reader runs a line, types another, shares the result, enlarges the dock 
   await agreeToDiscard(page);
   await expect(dock.locator('.term-log')).not.toContainText('42x');
   await expect(dock.locator('.term-log')).toContainText(/Total votes:\s+3/);
-  await dock.getByRole('button', { name: 'Close workbench' }).press('Enter');
+  await press(dock, 'Close workbench');
   await expect(run).toBeFocused();
   await expect(run).toBeInViewport();
   const other = await context.newPage();
@@ -120,11 +121,11 @@ test('the sandbox shows a failover on one screen, by keyboard, and no label of i
   await page.goto('/en/sandbox/');
   const timeline = page.locator('[data-pane="timeline"]');
   await expectPictureReady(page);
-  await page.getByRole('button', { name: 'Cut power: PMX1' }).press('Enter');
+  await press(page, 'Cut power: PMX1');
   await expect(page.getByRole('tab', { name: 'PMX1' })).toHaveAccessibleDescription('powered off');
   await page.getByLabel('Speed').selectOption('60');
   await expect(timeline).toContainText('VM 100 up');
-  await page.getByRole('button', { name: 'Pause' }).press('Enter');
+  await press(page, 'Pause');
   await expect(page.locator('[data-part="guest PMX2 100"]')).toContainText('running');
   await expectPanesInViewport(page);
   await expectNoViolations(page);
@@ -147,21 +148,20 @@ test('in Click mode, the web interface fits a laptop, a node’s Shell is its te
   page,
 }) => {
   const complaints = collectPageErrors(page);
-  const control = (name: string) => page.locator(`[data-control="${name}"]`);
   const log = page.locator('.term-log');
   await page.goto('/en/sandbox/');
   await expect(page.locator('[data-control^="tab:"]')).toHaveText(['https://pmx1:8006', 'https://pmx2:8006']);
   await button(page, 'Click').click();
   for (const name of ['tree:storage/PMX2/vmdata', 'page:fencing'])
-    await expect(control(name)).toBeInViewport({ ratio: 0.95 });
+    await expect(control(page, name)).toBeInViewport({ ratio: 0.95 });
   for (const part of ['.pve-logs tbody tr >> nth=1', '.pve-command'])
     await expect(page.locator(part)).toBeInViewport({ ratio: 0.95 });
-  await control('tree:node/PMX2').click();
+  await control(page, 'tree:node/PMX2').click();
   // On a busy computer, several frames pass before a click takes effect.
   await page.evaluate(() => {
     scheduler.postTask = (task) => setTimeout(task, 200);
   });
-  await control('page:shell').click();
+  await control(page, 'page:shell').click();
   await expect(page.locator('.term-entry input')).toBeFocused();
   await page.keyboard.type('echo $(hostname)-$((6 * 7))');
   await page.keyboard.press('Enter');
@@ -174,11 +174,11 @@ test('in Click mode, the web interface fits a laptop, a node’s Shell is its te
 
   await paneTab(page, 'Terminal').click();
   await expect(log).toContainText('PMX2-42');
-  await control('tab:PMX2').click();
+  await control(page, 'tab:PMX2').click();
   await page.getByRole('button', { name: 'Cut power: PMX1' }).click();
-  await expect(control('tab:PMX1')).toHaveAccessibleName(/not responding/);
+  await expect(control(page, 'tab:PMX1')).toHaveAccessibleName(/not responding/);
   await page.reload();
-  await expect(control('tab:PMX2')).toHaveAttribute('aria-pressed', 'true');
+  await expect(control(page, 'tab:PMX2')).toHaveAttribute('aria-pressed', 'true');
   await expect(page.getByRole('tree')).toBeVisible();
   await page.getByRole('button', { name: 'Run: ha-manager status' }).click();
   await expect(log).toContainText('service vm:100');

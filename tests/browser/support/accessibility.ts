@@ -64,6 +64,20 @@ export async function expectNoSidewaysScroll(page: Page): Promise<void> {
   expect(excess).toBeLessThanOrEqual(0);
 }
 
+/** Scans a part of the page, and checks that the page fits its window. */
+export async function expectAccessible(page: Page, within?: string): Promise<void> {
+  await expectNoViolations(page, { within });
+  await expectNoSidewaysScroll(page);
+}
+
+/** Scans a part of the page, and checks that the page fits a phone. Leaves the window at a laptop's size. */
+export async function expectAccessibleAndFitsPhone(page: Page, within: string): Promise<void> {
+  await expectNoViolations(page, { within });
+  await page.setViewportSize({ width: 320, height: 640 });
+  await expectNoSidewaysScroll(page);
+  await page.setViewportSize({ width: 1366, height: 768 });
+}
+
 /** Switches the open page's theme and lets its scripts react. */
 async function switchTheme(page: Page, theme: Theme): Promise<void> {
   await page.evaluate(async (value) => {

@@ -46,7 +46,7 @@ export async function compose(page: Page, title: string, picks: readonly Pick[])
 
 /** Shares the assignment and returns its link and file. Leaves the dialog open, which has the link "Results". */
 export async function share(page: Page): Promise<{ readonly link: string; readonly file: SavedFile }> {
-  await page.getByRole('button', { name: 'Share the assignment' }).press('Enter');
+  await press(page, 'Share the assignment');
   const file = await downloadVia(page, page.getByRole('button', { name: 'Save the file' }));
   return { link: await page.getByLabel('Link for learners').inputValue(), file };
 }
@@ -92,7 +92,7 @@ export async function answerQuestion(page: Page, question: LocalQuestion, isRigh
   const form = page.locator('form.question');
   await expect(form.locator('.quiz-question')).toHaveText(plain(question.question));
   await enterAnswer(form, question, isRight);
-  await form.getByRole('button', { name: 'Check answer' }).press('Enter');
+  await press(form, 'Check answer');
   await expect(form).toHaveAttribute('data-verdict', isRight ? 'right' : 'wrong');
 }
 

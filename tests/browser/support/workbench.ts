@@ -1,6 +1,8 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { button } from './buttons.ts';
 
+export const control = (page: Page, name: string): Locator => page.locator(`[data-control="${name}"]`);
+
 export async function openMenu(within: Page | Locator): Promise<void> {
   const toggle = within.locator('.wb-menu > button');
   if ((await toggle.getAttribute('aria-expanded')) !== 'true') await toggle.click();

@@ -71,7 +71,7 @@ test('hand-ins are graded, opened and exported, and nothing is stored', async ({
   await expect(page.locator('.results-table').getByText('Same name')).toHaveCount(2);
   await expectNoViolations(page, { state: 'table' });
   await press(page, /^Remove the hand-in of jürgen/);
-  await page.getByRole('dialog').getByRole('button', { name: 'Remove' }).press('Enter');
+  await press(page.getByRole('dialog'), 'Remove');
   await waitForGrading(page, 2);
   expect(await readTable(page)).toMatchObject([
     { name: `=${MARKUP}`, passed: '0 of 1', statuses: ['Not begun', 'Not passed'] },
@@ -125,7 +125,7 @@ test('a saved assignment is found, and cancelled grading can be resumed', async 
   const release = await network.hold(/\/worker[^/]*\.js$/);
   await page.goto('/trainer/results/');
   await dropFiles(page, [handIn('a', 'Ada', { t2: SOLVED })]);
-  await page.getByRole('button', { name: 'Bewertung abbrechen' }).press('Enter');
+  await press(page, 'Bewertung abbrechen');
   await expect(page.locator('.results-report [role=status]')).toContainText('abgebrochen');
   expect(await readTable(page)).toMatchObject([{ statuses: ['Nicht bewertet', 'Nicht bewertet'] }]);
   release();
