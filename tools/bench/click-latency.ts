@@ -1,12 +1,13 @@
 /** Measures the time from a click to the next painted frame, with the CPU throttled to a quarter. */
 import type { Locator, Page } from '@playwright/test';
 import { CPU_SLOWDOWN } from './browser.ts';
+import { pause, repetitions } from './effort.ts';
 import { quantile } from './measure.ts';
 
-const ROUNDS = 8;
+const ROUNDS = repetitions(8);
 /** Pause between two inputs. No user is faster, and the page needs time to paint a frame. */
 const INPUT_PAUSE_MS = 100;
-export const LONG_TIMEOUT = { timeout: 120_000 };
+export const CLOCK = '#sandbox .wb-clock';
 
 export interface InteractionSpeed {
   readonly interactions: number;
@@ -43,12 +44,12 @@ export async function clickOn(page: Page, target: Locator): Promise<void> {
   await target.scrollIntoViewIfNeeded();
   const box = await target.boundingBox();
   if (box) await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
-  await page.waitForTimeout(INPUT_PAUSE_MS);
+  await pause(INPUT_PAUSE_MS);
 }
 
 /** The time on the cluster's clock, in seconds; 0 on a page without one. */
 async function clockSeconds(page: Page): Promise<number> {
-  const clockText = (await page.locator('#sandbox .wb-clock').allInnerTexts()).join('');
+  const clockText = (await page.locator(CLOCK).allInnerTexts()).join('');
   return (clockText.match(/\d+/g) ?? []).reduce((seconds, part) => 60 * seconds + Number(part), 0);
 }
 

@@ -2,6 +2,7 @@
  * A first-time visitor's actions for `cold-load.ts`. They use only the terminal and the web interface, so that they
  * also work on older builds.
  */
+import { scaled, variants } from './effort.ts';
 
 interface UserAction {
   readonly selector: string;
@@ -106,6 +107,13 @@ function lessonEntrances(lesson: string, step: string): readonly ColdLoadCase[] 
   ];
 }
 
+/** The lessons with a demo, each with one of its steps. */
+const DEMO_LESSONS = variants([
+  ['setting-up', 'qdevice'],
+  ['operation', 'migrate-live'],
+  ['failure', 'plug'],
+] as const);
+
 export const COLD_LOAD_CASES: readonly ColdLoadCase[] = [
   {
     path: '/first-hour/',
@@ -124,21 +132,16 @@ export const COLD_LOAD_CASES: readonly ColdLoadCase[] = [
     ],
     answer: { selector: '.pve-task', text: 'Corosync' },
   },
-  typedCommandCase('/terminal/'),
-  typedCommandCase('/labs/lab-02/'),
-  typedCommandCase('/labs/lab-09/'),
-  typedCommandCase('/labs/lab-10/'),
+  ...variants(['/labs/lab-02/', '/labs/lab-09/', '/labs/lab-10/', '/terminal/']).map((path) =>
+    typedCommandCase(path),
+  ),
   // Unlike `pvecm`, `qm` is not bundled with the shell and needs a further download.
   typedCommandCase('/labs/lab-09/', 'qm list', 'BOOTDISK'),
-  demoAtFailover(FAILOVER_LESSON),
-  demoAtFailover('/demo/#live-demo?live-demo=step:arm'),
-  clusterInLesson('setting-up', 'qdevice'),
-  clusterInLesson('operation', 'migrate-live'),
-  clusterInLesson('failure', 'plug'),
-  ...playEntrances('/demo/'),
-  ...lessonEntrances('setting-up', 'qdevice'),
-  ...lessonEntrances('operation', 'migrate-live'),
-  ...lessonEntrances('failure', 'plug'),
+  ...variants([FAILOVER_LESSON, '/demo/#live-demo?live-demo=step:arm']).map(demoAtFailover),
+  ...DEMO_LESSONS.map(([lesson, step]) => clusterInLesson(lesson, step)),
+  // The lessons' cases have the same selectors.
+  ...scaled(playEntrances('/demo/'), []),
+  ...DEMO_LESSONS.flatMap(([lesson, step]) => lessonEntrances(lesson, step)),
 ];
 
 /**

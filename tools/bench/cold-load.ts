@@ -5,17 +5,18 @@
 import type { Browser } from '@playwright/test';
 import { openThrottledPage, withBrowser } from './browser.ts';
 import { COLD_LOAD_CASES, type ColdLoadCase, playCase } from './cold-load-cases.ts';
-import { quantile } from './measure.ts';
+import { repetitions, WARM_UPS } from './effort.ts';
+import { named, quantile } from './measure.ts';
 import { weightOf } from './page-weights.ts';
 
-const RUNS = 5;
+const RUNS = repetitions(5);
 
 async function loadOnce(browser: Browser, base: string, one: ColdLoadCase) {
   const { page, responses, session } = await openThrottledPage(browser);
   await session.send('Performance.enable');
   await page.addInitScript(playCase, one);
   const [message] = await Promise.all([
-    page.waitForEvent('console', { predicate: (one) => one.text().startsWith('output '), timeout: 120_000 }),
+    page.waitForEvent('console', (one) => one.text().startsWith('output ')),
     page.goto(base + one.path, { waitUntil: 'commit' }),
   ]);
   const { metrics } = await session.send('Performance.getMetrics');
@@ -33,10 +34,11 @@ async function loadOnce(browser: Browser, base: string, one: ColdLoadCase) {
 type Load = Awaited<ReturnType<typeof loadOnce>>;
 
 /**
- * Summarises the runs, discarding the first, which only warms up the browser process and the server.
+ * Summarises the runs after the warm-up.
  * `cpuMs` is the main thread's CPU time, which includes the slow-down.
  */
-function summary([, ...loads]: readonly Load[]) {
+function summary(all: readonly Load[]) {
+  const loads = all.slice(WARM_UPS);
   const runsMs = loads.map(({ ms }) => ms);
   const cpuTimes = loads.map(({ cpuMs }) => cpuMs);
   return { medianMs: quantile(runsMs, 0.5), runsMs, cpuMs: quantile(cpuTimes, 0.5), ...loads[0]?.counts };
@@ -52,7 +54,7 @@ async function measureCase(browser: Browser, one: ColdLoadCase, base: string, ot
   const comparisonLoads: Load[] = [];
   const isInOther = otherBase && (await fetch(otherBase + one.path)).ok;
   const otherPath = isInOther ? one.path : (one.olderPath ?? one.path);
-  for (let run = 0; run <= RUNS; run++) {
+  for (let run = 0; run < WARM_UPS + RUNS; run++) {
     baseLoads.push(await loadOnce(browser, base, one));
     if (one.referencePath)
       referenceLoads.push(await loadOnce(browser, base, { ...one, path: one.referencePath }));
@@ -75,7 +77,8 @@ export function measureColdLoad(base: string, otherBase?: string, only = '') {
     const results: Record<string, unknown> = {};
     for (const one of COLD_LOAD_CASES) {
       const name = `${one.path} ${one.name}`;
-      if (name.includes(only)) results[name] = await measureCase(browser, one, base, otherBase);
+      if (name.includes(only))
+        results[name] = await named(name, () => measureCase(browser, one, base, otherBase));
     }
     return results;
   });

@@ -1,9 +1,10 @@
 /** Measures a guest's failover in a three-node cluster, in simulated milliseconds from its node's power loss. */
 import { type FailoverRun, measureFailover, type Victim } from '#simulator/experiments/failover.ts';
 import { presets } from '#simulator/scenarios/presets.ts';
+import { repetitions } from './effort.ts';
 import { quantile } from './measure.ts';
 
-const FAILOVERS = 200;
+const FAILOVERS = repetitions(200);
 
 interface Spread {
   readonly min: number;

@@ -5,13 +5,14 @@
  */
 import type { Browser } from '@playwright/test';
 import { openThrottledPage, withBrowser } from './browser.ts';
-import { quantile } from './measure.ts';
+import { repetitions, variants, WARM_UPS } from './effort.ts';
+import { named, quantile } from './measure.ts';
 import { weightOf } from './page-weights.ts';
 
-export const RUNS = 7;
+export const RUNS = repetitions(7);
 /** Every page is compared with this one in the other build. */
 const LESSON = '/clustering/quorum/';
-const PAGES = [LESSON, '/tour/'];
+const PAGES = variants([LESSON, '/tour/']);
 
 /** Runs in the page: logs when the first figure was drawn, and when its answer to the press was painted. */
 async function pressFirstFigure(): Promise<void> {
@@ -61,10 +62,7 @@ export async function loadOnce(browser: Browser, url: string, press: () => Promi
   const { page, responses } = await openThrottledPage(browser);
   await page.addInitScript(press);
   const [message] = await Promise.all([
-    page.waitForEvent('console', {
-      predicate: (one) => one.text().startsWith('answered '),
-      timeout: 120_000,
-    }),
+    page.waitForEvent('console', (one) => one.text().startsWith('answered ')),
     page.goto(url, { waitUntil: 'commit' }),
   ]);
   const [drawnMs = 0, ms = 0] = message.text().split(' ').slice(1).map(Number).map(Math.round);
@@ -77,8 +75,9 @@ export async function loadOnce(browser: Browser, url: string, press: () => Promi
 
 export type Load = Awaited<ReturnType<typeof loadOnce>>;
 
-/** The first run only warms up the browser process and the server. */
-export function summary([, ...loads]: readonly Load[]) {
+/** Summarises the runs after the warm-up. */
+export function summary(all: readonly Load[]) {
+  const loads = all.slice(WARM_UPS);
   const runsMs = loads.map(({ ms }) => ms);
   const drawnMs = loads.map((load) => load.drawnMs);
   return { medianMs: quantile(runsMs, 0.5), runsMs, drawnMs: quantile(drawnMs, 0.5), ...loads[0]?.counts };
@@ -89,11 +88,10 @@ export function measureFirstFigure(base: string, otherBase?: string, only = '') 
     const results: Record<string, unknown> = {};
     const cases = [];
     for (const one of CASES)
-      if (one.name.includes(only) && (await fetch(base + one.path)).ok)
-        cases.push({ ...one, loads: [] as Load[], otherLoads: [] as Load[] });
-    for (let run = 0; run <= RUNS; run++)
-      for (const { path, press, loads, otherLoads } of cases) {
-        loads.push(await loadOnce(browser, base + path, press));
+      if (one.name.includes(only)) cases.push({ ...one, loads: [] as Load[], otherLoads: [] as Load[] });
+    for (let run = 0; run < WARM_UPS + RUNS; run++)
+      for (const { name, path, press, loads, otherLoads } of cases) {
+        loads.push(await named(name, () => loadOnce(browser, base + path, press)));
         if (otherBase) otherLoads.push(await loadOnce(browser, otherBase + LESSON, press));
       }
     for (const { name, loads, otherLoads } of cases) {

@@ -9,12 +9,14 @@ import { join } from 'node:path';
 import type { Browser } from '@playwright/test';
 import { type Assignment, writeAssignment } from '#course/assignment/assignment.ts';
 import { type HandIn, writeHandIn } from '#course/assignment/hand-in.ts';
-import { LAPTOP, withBrowser } from './browser.ts';
+import { WAIT_LIMIT_MS } from '../browser/time-limits.ts';
+import { openPage, withBrowser } from './browser.ts';
 import { generateClassWork } from './class-work.ts';
+import { scaled } from './effort.ts';
 
-const LEARNERS = 30;
+const LEARNERS = scaled(30, 1);
 const SAMPLE_MS = 250;
-const TIMEOUT_MS = 1_800_000;
+const GRADING_TIMEOUT_MS = scaled(1_800_000, WAIT_LIMIT_MS);
 
 /** Returns a function that gives the resident memory of the tab's process, which runs the page and its worker. */
 async function watchTab(browser: Browser): Promise<() => number> {
@@ -42,20 +44,23 @@ function untilGraded(timeoutMs: number): Promise<number> {
 
 function measureFiles(base: string, files: readonly string[]) {
   return withBrowser(async (browser) => {
-    const page = await browser.newPage(LAPTOP);
+    const page = await openPage(browser);
     await page.goto(`${base}/en/trainer/results/`);
     await page.locator('.file-drop[data-state=ready]').waitFor();
-    const megabytesNow = await watchTab(browser);
+    // Reading the memory needs `ps`, which a test machine may lack.
+    const megabytesNow = scaled(await watchTab(browser), () => 0);
     const samples = [megabytesNow()];
     const timer = setInterval(() => samples.push(megabytesNow()), SAMPLE_MS).unref();
     const startedMs = performance.now();
     const [longestTaskMs] = await Promise.all([
-      page.evaluate(untilGraded, TIMEOUT_MS),
+      page.evaluate(untilGraded, GRADING_TIMEOUT_MS),
       page.locator('[type=file]').setInputFiles(files),
     ]);
     const seconds = (performance.now() - startedMs) / 1000;
     clearInterval(timer);
     const statuses = await page.locator('.results-report td > [aria-haspopup=dialog]').allTextContents();
+    if (statuses.length === 0) throw new Error('The table shows no verdict.');
+    await page.close();
     const verdicts: Record<string, number> = {};
     for (const status of statuses.map((word) => word.trim())) verdicts[status] = (verdicts[status] ?? 0) + 1;
     return { verdicts, seconds, longestTaskMs, megabytesBefore: samples[0], megabytes: Math.max(...samples) };
@@ -85,7 +90,7 @@ async function measure(base: string, assignment: Assignment, handIns: readonly H
  * Measures the grading of one class and of ten. If `only` is `one-class`, the ten classes, which take several
  * minutes, are skipped.
  */
-export async function measureGrading(base: string, only?: string) {
+export async function measureGrading(base: string, only = scaled('', 'one-class')) {
   const { assignment, handIns } = await generateClassWork(LEARNERS);
   const journals = handIns.flatMap(({ work }) => Object.values(work).flatMap(({ journal }) => journal ?? []));
   const mean = (values: readonly number[]) =>

@@ -6,11 +6,12 @@ import { spawnSync } from 'node:child_process';
 import { parsePaste } from '#my-cluster/parse/parse.ts';
 import { EXAMPLE } from '#widgets/activities/my-cluster/example.ts';
 import manifest from '../../package.json' with { type: 'json' };
+import { repetitions, scaled } from './effort.ts';
 import { largePaste } from './large-paste.ts';
 import { measureCpuMs, quantile } from './measure.ts';
 
 const NODES = ['pve1', 'pve2', 'pve3'];
-const GUESTS = 30;
+const GUESTS = scaled(30, 1);
 /**
  * A module preloaded into the `inspect` process. It records resource usage at exit, and when the verdict on the
  * cluster's current state is printed (the first line that follows an empty line).
@@ -33,10 +34,10 @@ const FILLERS = {
 };
 
 function parseMs(filler: string, megabytes: number): number {
-  const text = filler.repeat(Math.floor((megabytes * 1e6) / filler.length));
+  const text = filler.repeat(scaled(Math.floor((megabytes * 1e6) / filler.length), 1));
   return Math.round(
     quantile(
-      [1, 2, 3].map(() => measureCpuMs(() => parsePaste(text))),
+      Array.from({ length: repetitions(3) }, () => measureCpuMs(() => parsePaste(text))),
       0.5,
     ),
   );

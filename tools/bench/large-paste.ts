@@ -3,8 +3,12 @@
  * with two Corosync links, ZFS, and replication and HA for every guest.
  */
 import { LIMITS } from '#my-cluster/limits.ts';
+import { scaled } from './effort.ts';
 
-const NODES = Array.from({ length: LIMITS.nodes }, (_, at) => ({ name: `pve${at + 1}`, id: at + 1 }));
+const NODES = Array.from({ length: scaled<number>(LIMITS.nodes, 4) }, (_, at) => ({
+  name: `pve${at + 1}`,
+  id: at + 1,
+}));
 const NOW = 'Mon Mar  2 09:00:04 2026';
 const MIRRORS = [
   ['sdc', 'sdd'],
@@ -13,7 +17,7 @@ const MIRRORS = [
 const POOLS = { rpool: [['sda3', 'sdb3']], tank: MIRRORS };
 
 /** Each guest is replicated to the next two nodes, and a rule keeps it on those three. */
-const GUESTS = Array.from({ length: LIMITS.guests }, (_, at) => {
+const GUESTS = Array.from({ length: scaled<number>(LIMITS.guests, NODES.length) }, (_, at) => {
   const [home = '', ...targets] = [0, 1, 2].map((step) => `pve${((at + step) % NODES.length) + 1}`);
   return { id: 100 + at, home, targets };
 });

@@ -5,6 +5,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { startSimulation } from '#shell/simulation.ts';
+import { repetitions, scaled, variants } from './effort.ts';
 import { measureWallMs, quantile } from './measure.ts';
 
 const POOL = 'zpool create tank sda';
@@ -41,7 +42,7 @@ function measureCommands(lines: readonly string[]) {
 }
 
 function median(lines: readonly string[], shouldRefuse = false) {
-  const runs = Array.from({ length: 3 }, () => measureCommands(lines));
+  const runs = Array.from({ length: repetitions(3) }, () => measureCommands(lines));
   if (runs.some(({ isRefused }) => isRefused !== shouldRefuse)) {
     throw new Error(`'${lines[0]}' was ${shouldRefuse ? 'not ' : ''}refused.`);
   }
@@ -59,7 +60,8 @@ function median(lines: readonly string[], shouldRefuse = false) {
  * Compares time and memory at `count` and at ten times `count`. The large case runs first, so that the small one does
  * not include the warm-up.
  */
-function growth(count: number, lines: (count: number) => readonly string[]) {
+function growth(fullCount: number, lines: (count: number) => readonly string[]) {
+  const count = scaled(fullCount, 1);
   const [large, small] = [median(lines(10 * count)), median(lines(count))];
   return { count, small, large, timeFactor: large.ms / small.ms, memoryFactor: large.bytes / small.bytes };
 }
@@ -71,6 +73,8 @@ export function measureLimits() {
       zfsFiles: growth(100, (count) => [POOL, `touch /tank/f{1..${count}}`]),
       journalEntries: growth(500, (count) => Array.from({ length: count }, () => 'pvecm status')),
     },
-    refusalMs: Object.fromEntries(OVER_LIMIT_COMMANDS.map((line) => [line, median([line], true).ms])),
+    refusalMs: Object.fromEntries(
+      variants(OVER_LIMIT_COMMANDS).map((line) => [line, median([line], true).ms]),
+    ),
   };
 }

@@ -1,4 +1,4 @@
-/** Timing and statistics helpers for the benchmarks. */
+/** Timing, statistics and error helpers for the benchmarks. */
 
 /** Runs `action` and returns the elapsed time. */
 export function measureWallMs(action: () => void): number {
@@ -13,6 +13,15 @@ export function measureCpuMs(action: () => void): number {
   action();
   const { user, system } = process.cpuUsage(before);
   return (user + system) / 1000;
+}
+
+/** Runs a part or a case, and puts its name before the message of any error. */
+export async function named<T>(name: string, measure: () => T | Promise<T>): Promise<T> {
+  try {
+    return await measure();
+  } catch (cause) {
+    throw new Error(`${name}: ${cause instanceof Error ? cause.message : cause}`, { cause });
+  }
 }
 
 /** Returns the quantile at `fraction` (0 to 1), without interpolation. */

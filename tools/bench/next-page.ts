@@ -2,18 +2,29 @@
  * Measures the wait from a click on a link to the next page's first answer, with the cases and the throttling of
  * `cold-load.ts`, and whether preparing that page disturbs a moving figure.
  */
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { CDPSession, Page } from 'puppeteer-core';
+import type { SavedProgress } from '#course/progress/saved-progress.ts';
 import { launchPrerenderingBrowser, onNewPage } from '../browser/prerendering.ts';
+import { WAIT_LIMIT_MS } from '../browser/time-limits.ts';
 import { CPU_SLOWDOWN, NETWORK } from './browser.ts';
 import { COLD_LOAD_CASES, type ColdLoadCase, playCase } from './cold-load-cases.ts';
-import { quantile } from './measure.ts';
+import { pause, repetitions, scaled, variants } from './effort.ts';
+import { SHORT_COURSE_PASSED, storeProgress } from './learners.ts';
+import { named, quantile } from './measure.ts';
 
-const RUNS = 5;
+const RUNS = repetitions(5);
 const READING_MS = 5000;
-const PAGE_BEFORE: Readonly<Record<string, string>> = {
-  '/first-hour/ first click': '/',
-  '/labs/lab-02/ pvecm status': '/clustering/quorum/',
+
+interface Start {
+  readonly path: string;
+  readonly progress?: SavedProgress;
+}
+
+/** Where the reader comes from, by the name of a case of `cold-load.ts`. */
+const STARTS: Readonly<Record<string, Start>> = {
+  // The landing page's button leads to the learner's next step, which for a newcomer is the tour.
+  '/first-hour/ first click': { path: '/', progress: SHORT_COURSE_PASSED },
+  '/labs/lab-02/ pvecm status': { path: '/clustering/quorum/' },
 };
 const FIGURE_LESSON = '/dual-node/replication/';
 
@@ -29,19 +40,23 @@ interface Setting {
 /** Opens a page in a fresh profile. `setUp` is applied to it and to each page that it prerenders. */
 async function visit(
   { base, savesData, slowdown = CPU_SLOWDOWN.rate }: Setting,
-  path: string,
+  { path, progress }: Start,
   setUp: (session: CDPSession) => Promise<unknown>,
   measure: (page: Page) => Promise<number>,
 ): Promise<number> {
   const browser = await launchPrerenderingBrowser();
   try {
-    await onNewPage(browser, setUp);
+    // A prerendered page can be discarded before it is set up.
+    await onNewPage(browser, (session) => setUp(session).catch(() => undefined));
     const page = await browser.newPage();
+    page.setDefaultTimeout(WAIT_LIMIT_MS);
     // Puppeteer passes these two on to prerendered pages.
     await page.emulateCPUThrottling(slowdown);
     const { latency, downloadThroughput: download, uploadThroughput: upload } = NETWORK;
     await page.emulateNetworkConditions({ latency, download, upload });
     if (savesData) await page.evaluateOnNewDocument(SAVE_DATA);
+    if (progress)
+      await page.evaluateOnNewDocument(`if (location.pathname === '${path}') ${storeProgress(progress)}`);
     await page.goto(base + path);
     return Math.round(await measure(page));
   } finally {
@@ -49,7 +64,7 @@ async function visit(
   }
 }
 
-function waitFromLink(setting: Setting, from: string, one: ColdLoadCase): Promise<number> {
+function waitFromLink(setting: Setting, from: Start, one: ColdLoadCase): Promise<number> {
   const answeredAt = Promise.withResolvers<number>();
   const source = `if (location.pathname === '${one.path}') {
     const play = () => (${playCase})(${JSON.stringify(one)});
@@ -69,12 +84,12 @@ function waitFromLink(setting: Setting, from: string, one: ColdLoadCase): Promis
   return visit(setting, from, setUp, async (page) => {
     const link = await page.locator(`a:is(.button, [data-lab])[href="${one.path}"]`).waitHandle();
     await link.evaluate((element) => element.scrollIntoView({ block: 'nearest' }));
-    await sleep(READING_MS);
+    await pause(READING_MS);
     const clickedAt = await link.evaluate((element) => {
       setTimeout(() => element.click());
       return Date.now();
     });
-    setTimeout(() => answeredAt.reject(new Error(`${one.path} did not answer.`)), 60_000).unref();
+    setTimeout(() => answeredAt.reject(new Error(`${one.path} did not answer.`)), WAIT_LIMIT_MS).unref();
     return (await answeredAt.promise) - clickedAt;
   });
 }
@@ -104,14 +119,14 @@ function movingFrameGaps(figure: Element, watchMs: number): Promise<number[]> {
 function frameGap(setting: Setting): Promise<number> {
   return visit(
     setting,
-    FIGURE_LESSON,
+    { path: FIGURE_LESSON },
     async () => {},
     async (page) => {
       const figure = await page.locator('.live-figure:has(.live-player) .live-stages').waitHandle();
       await figure.scrollIntoView();
       await page.waitForNetworkIdle();
       await page.$eval('a[data-lab]', (link) => link.focus({ preventScroll: true }));
-      return quantile(await figure.evaluate(movingFrameGaps, READING_MS), 0.95);
+      return quantile(await figure.evaluate(movingFrameGaps, scaled(READING_MS, 0)), 0.95);
     },
   );
 }
@@ -123,7 +138,7 @@ async function compare(
 ) {
   const runs: Record<string, number[]> = {};
   for (let run = 0; run < RUNS; run++)
-    for (const [name, setting] of Object.entries(settings))
+    for (const [name, setting] of variants(Object.entries(settings)))
       runs[name] = [...(runs[name] ?? []), await measure(setting)];
   const medianMs = Object.fromEntries(Object.entries(runs).map(([name, ms]) => [name, quantile(ms, 0.5)]));
   const { prepared = Number.NaN, beside } = medianMs;
@@ -134,17 +149,19 @@ export async function measureNextPage(base: string, otherBase?: string, only = '
   const own = { prepared: { base }, unprepared: { base, savesData: true } };
   const settings = otherBase ? { ...own, beside: { base: otherBase } } : own;
   const results: Record<string, unknown> = {};
-  for (const one of COLD_LOAD_CASES) {
-    const name = `${one.path} ${one.name}`;
-    const from = PAGE_BEFORE[name];
-    if (from && name.includes(only))
-      results[name] = await compare(settings, (setting) => waitFromLink(setting, from, one));
+  for (const [name, from] of variants(Object.entries(STARTS))) {
+    const one = COLD_LOAD_CASES.find((other) => `${other.path} ${other.name}` === name);
+    if (!one) throw new Error(`There is no case '${name}'.`);
+    if (name.includes(only))
+      results[name] = await named(name, () =>
+        compare(settings, (setting) => waitFromLink(setting, from, one)),
+      );
   }
   // Chromium slows each process by keeping a core busy, so two slowed pages also compete for the cores.
-  for (const slowdown of [1, CPU_SLOWDOWN.rate]) {
+  for (const slowdown of variants([1, CPU_SLOWDOWN.rate])) {
     const name = `figure at ${slowdown}x`;
     if (name.includes(only))
-      results[name] = await compare(own, (setting) => frameGap({ ...setting, slowdown }));
+      results[name] = await named(name, () => compare(own, (setting) => frameGap({ ...setting, slowdown })));
   }
   return results;
 }

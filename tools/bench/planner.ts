@@ -3,11 +3,13 @@
  * and the time from each changed value to the painted result.
  */
 import { openThrottledPage, withBrowser } from './browser.ts';
+import { SCRIPT_KB } from './budgets.ts';
+import { pause, repetitions, WARM_UPS } from './effort.ts';
 import { type Load, loadOnce, RUNS, summary } from './first-figure.ts';
 import { quantile } from './measure.ts';
 
 const PAGE = '/tools/plan-a-cluster/';
-const TARGETS = { jsBytes: 100_000, changeMs: 100 };
+const TARGETS = { jsBytes: 1000 * SCRIPT_KB['plan-a-cluster'], changeMs: 100 };
 /** Fields and what is entered, from a tiny workload to the largest and beyond. Each entry changes the result. */
 const CHANGES = [
   ['vms', ['1', '7', '45', '200', '12']],
@@ -47,15 +49,16 @@ async function changeFirstLimit(): Promise<void> {
 export function measurePlanner(base: string) {
   return withBrowser(async (browser) => {
     const loads: Load[] = [];
-    for (let run = 0; run <= RUNS; run++) loads.push(await loadOnce(browser, base + PAGE, changeFirstLimit));
+    for (let run = 0; run < WARM_UPS + RUNS; run++)
+      loads.push(await loadOnce(browser, base + PAGE, changeFirstLimit));
     const times: number[] = [];
-    for (let run = 0; run < 3; run++) {
+    for (let run = 0; run < repetitions(3); run++) {
       const { page } = await openThrottledPage(browser);
       await page.goto(base + PAGE);
       await page.locator('astro-island:not([ssr]) .plan').waitFor();
       for (const [name, values] of CHANGES)
         for (const value of values) {
-          await page.waitForTimeout(200);
+          await pause(200);
           times.push(await page.evaluate(timeChange, [name, value] as const));
         }
       await page.close();

@@ -4,15 +4,18 @@
  */
 import type { Browser, Page, Response } from '@playwright/test';
 import { START_FRAGMENT } from '#course/practice/today.ts';
-import { formatProgress } from '#course/progress/format.ts';
-import { EMPTY_PROGRESS, type SavedProgress, withEntry } from '#course/progress/saved-progress.ts';
-import { LESSONS } from '#site/course/course-map.ts';
-import { LAPTOP, withBrowser } from './browser.ts';
+import { EMPTY_PROGRESS, type SavedProgress } from '#course/progress/saved-progress.ts';
+import { openPage, withBrowser } from './browser.ts';
+import { SCRIPT_KB } from './budgets.ts';
+import { scaled, WARM_UPS } from './effort.ts';
 import { type Load, loadOnce, pressEarly, RUNS, summary } from './first-figure.ts';
+import { ALL_LESSONS_READ, storeProgress } from './learners.ts';
 import { weightOf } from './page-weights.ts';
 
 const PRACTICE = '/practice/';
-const TARGETS = { ratio: 1.2, roundJsBytes: 150_000 };
+/** These rounds are random, so `--once` plays only the newcomer's. */
+const READER_ROUNDS = scaled(RUNS, 0);
+const TARGETS = { ratio: 1.2, roundJsBytes: 1000 * SCRIPT_KB['practice round'] };
 
 /** Runs in the page: starts the round unless the link opens a question, and taps the question's first target. */
 async function tapFirstTarget(): Promise<void> {
@@ -38,7 +41,7 @@ async function tapFirstTarget(): Promise<void> {
 }
 
 async function puzzleLink(browser: Browser, base: string): Promise<string> {
-  const page = await browser.newPage(LAPTOP);
+  const page = await openPage(browser);
   await page.goto(base + PRACTICE);
   await page.locator('[data-ready=true] .practice-puzzle button').first().click();
   await page.locator('.picture-question').waitFor();
@@ -68,10 +71,11 @@ async function playRound(page: Page): Promise<void> {
 }
 
 async function weighRound(browser: Browser, base: string, record: SavedProgress): Promise<number> {
-  const page = await browser.newPage({ ...LAPTOP, reducedMotion: 'reduce' });
+  const page = await openPage(browser);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   const responses: Response[] = [];
   page.on('response', (response) => responses.push(response));
-  await page.addInitScript((text) => localStorage.setItem('quorate.record /', text), formatProgress(record));
+  await page.addInitScript(storeProgress(record));
   await page.goto(base + PRACTICE + START_FRAGMENT);
   await playRound(page);
   const { jsBytes } = await weightOf(PRACTICE, [...responses]);
@@ -81,13 +85,10 @@ async function weighRound(browser: Browser, base: string, record: SavedProgress)
 
 /** A newcomer is always asked the same families. A learner who has read every lesson gets others in each round. */
 async function weighRounds(browser: Browser, base: string) {
-  const hasReadAll = LESSONS.reduce(
-    (record, { id }) => withEntry(record, 'lessons', id, true, 1),
-    EMPTY_PROGRESS,
-  );
   const newcomer = await weighRound(browser, base, EMPTY_PROGRESS);
   const reader: number[] = [];
-  for (let run = 0; run < RUNS; run++) reader.push(await weighRound(browser, base, hasReadAll));
+  for (let run = 0; run < READER_ROUNDS; run++)
+    reader.push(await weighRound(browser, base, ALL_LESSONS_READ));
   return { largest: Math.max(newcomer, ...reader), newcomer, reader };
 }
 
@@ -95,7 +96,7 @@ export function measurePractice(base: string) {
   return withBrowser(async (browser) => {
     const link = await puzzleLink(browser, base);
     const loads: Record<'tour' | 'puzzle' | 'button', Load[]> = { tour: [], puzzle: [], button: [] };
-    for (let run = 0; run <= RUNS; run++) {
+    for (let run = 0; run < WARM_UPS + RUNS; run++) {
       loads.tour.push(await loadOnce(browser, `${base}/tour/`, pressEarly));
       loads.puzzle.push(await loadOnce(browser, link, tapFirstTarget));
       loads.button.push(await loadOnce(browser, base + PRACTICE, tapFirstTarget));

@@ -4,12 +4,15 @@
  */
 import type { Page, Response } from '@playwright/test';
 import { openBarePage } from './bare-page.ts';
-import { LAPTOP, withBrowser } from './browser.ts';
-import { clickOn, type InteractionSpeed, LONG_TIMEOUT, timeRounds } from './click-latency.ts';
+import { openPage, UNTIL_IDLE, withBrowser } from './browser.ts';
+import { CLOCK, clickOn, type InteractionSpeed, timeRounds } from './click-latency.ts';
+import { scaled, variants } from './effort.ts';
 import { weightOf } from './page-weights.ts';
 
 /** The guest counts to measure. `few` is the number that the sandbox starts with. */
-const GUESTS = { few: 2, many: 200 };
+const GUESTS = { few: 2, many: scaled(200, 3) };
+/** `many` takes every action of `few`. */
+const CASES = scaled<readonly (keyof typeof GUESTS)[]>(['few', 'many'], ['many']);
 const FIRST_ID = 1000;
 
 /**
@@ -39,7 +42,8 @@ const control = (page: Page, name: string) => page.locator(`[data-control="${nam
 
 async function openSandbox(page: Page, url: string): Promise<void> {
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
-  await page.goto(url, { waitUntil: 'networkidle' });
+  await page.goto(url, UNTIL_IDLE);
+  await page.locator('astro-island:not([ssr]) .term-panel', { hasText: 'Debian GNU/Linux' }).waitFor();
 }
 
 async function enter(page: Page, line: string, lastOutput: string): Promise<void> {
@@ -51,20 +55,15 @@ async function enter(page: Page, line: string, lastOutput: string): Promise<void
 
 async function openInterface(page: Page): Promise<void> {
   await control(page, 'tab:PMX1').click();
-  await page.getByRole('tree').waitFor(LONG_TIMEOUT);
+  await page.getByRole('tree').waitFor();
 }
 
 /**
- * Returns the gzipped bytes that opening the first node's web interface downloads in the German sandbox. The
+ * Returns the gzipped bytes that opening the first node's web interface downloads in the open sandbox. The
  * interface shares code with the terminal's programs. With `preloadsPrograms`, those are loaded first, as in an idle
  * lab, so the shared code is not counted.
  */
-export async function weighWebInterface(
-  page: Page,
-  base: string,
-  preloadsPrograms: boolean,
-): Promise<number> {
-  await openSandbox(page, `${base}/sandbox/`);
+export async function weighWebInterface(page: Page, preloadsPrograms: boolean): Promise<number> {
   if (preloadsPrograms) await enter(page, 'help --all > /dev/null; echo "loaded $?"', 'loaded 0');
   const responses: Response[] = [];
   page.on('response', (response) => responses.push(response));
@@ -90,6 +89,7 @@ async function timeClicks(page: Page, base: string, guests: number) {
   if (guests > GUESTS.few) await addGuests(page, guests - GUESTS.few);
   await openInterface(page);
   await page.getByLabel('Speed', { exact: true }).selectOption('10');
+  await page.locator(CLOCK).waitFor({ state: 'attached' });
   return { guests, ...(await timeRounds(page, CLICKS.length, clickThroughInterface)) };
 }
 
@@ -105,21 +105,24 @@ async function timeBarePage(page: Page): Promise<InteractionSpeed> {
 export function measureWebInterface(base: string, only = '') {
   return withBrowser(async (browser) => {
     const inNewPage = async <T>(measure: (page: Page) => Promise<T>): Promise<T> => {
-      const page = await browser.newPage(LAPTOP);
+      const page = await openPage(browser);
       return measure(page).finally(() => page.close());
     };
+    const weigh = (preloadsPrograms: boolean) =>
+      inNewPage(async (page) => {
+        await openSandbox(page, `${base}/sandbox/`);
+        return weighWebInterface(page, preloadsPrograms);
+      });
     const barePage = await inNewPage(timeBarePage);
     const clicks: object[] = [];
-    for (const [name, guests] of Object.entries(GUESTS)) {
+    for (const name of CASES) {
       if (!name.includes(only)) continue;
-      const speed = await inNewPage((page) => timeClicks(page, base, guests));
+      const speed = await inNewPage((page) => timeClicks(page, base, GUESTS[name]));
       clicks.push({ ...speed, p95Ratio: speed.p95Ms / barePage.p95Ms });
     }
-    return {
-      ownBytes: await inNewPage((page) => weighWebInterface(page, base, true)),
-      withSharedBytes: await inNewPage((page) => weighWebInterface(page, base, false)),
-      barePage,
-      clicks,
-    };
+    const bytes: number[] = [];
+    for (const preloadsPrograms of variants([true, false])) bytes.push(await weigh(preloadsPrograms));
+    const [ownBytes, withSharedBytes] = bytes;
+    return { ownBytes, withSharedBytes, barePage, clicks };
   });
 }

@@ -56,6 +56,11 @@ const PACKAGES: readonly Step[] = [
 ];
 const EXPORTED_SITE: Step = { name: 'site from the archive', command: `rm -rf dist && ${EXPORT} dist` };
 const RELEASE_TESTS = playwright('release tests', RELEASE_CONFIG);
+/** Checks only that they still run. The release tests beside it wait much of their time. */
+const BENCHMARKS: Step = {
+  name: 'benchmarks, once each',
+  command: `${EXPORT} build/release/bench && node tools/bench/run.ts --once --dist build/release/bench`,
+};
 
 const WHOLE_RUN: readonly Stage[] = [
   [
@@ -63,7 +68,7 @@ const WHOLE_RUN: readonly Stage[] = [
     [ARCHIVE, ...PACKAGES, EXPORTED_SITE],
   ],
   [BROWSER_TESTS],
-  [RELEASE_TESTS],
+  [RELEASE_TESTS, BENCHMARKS],
 ];
 
 /** Runs the given test files, each kind after the build that it needs. `options` go to Vitest and Playwright. */
@@ -85,6 +90,6 @@ export const SUITES: Readonly<Record<string, (args: readonly string[]) => readon
   main: () => [[UNIT_TESTS]],
   unit: () => [[CHECKS], [UNIT_TESTS], [SWEEPS]],
   browser: ([shard = '1/1']) => [[BUILD], [playwright(`browser tests ${shard}`, `--shard ${shard}`)]],
-  release: () => [[ARCHIVE], PACKAGES, [RELEASE_TESTS]],
+  release: () => [[ARCHIVE], PACKAGES, [RELEASE_TESTS, BENCHMARKS]],
   all: () => WHOLE_RUN,
 };
