@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { readSite, type SiteFiles } from '#site/build/site-files.ts';
 import { offlinePacks } from '#site/offline/write-packs.ts';
+import { OFFLINE_COPY_MB } from '#tools/bench/budgets.ts';
 import { expectNoViolations } from '../browser/support/accessibility.ts';
 import {
   answerPictureQuestion,
@@ -51,7 +52,7 @@ test('with the server stopped, the copy runs a lesson, search, a lab, a quiz and
   const server = await serve((path) => fileOf(site, path.replace('/kurs', '')));
   const root = `${server.origin}/kurs/`;
   const offers = JSON.parse(String(site.get('offline/packs.json')));
-  for (const lang of ['de', 'en']) expect(offers[lang].bytes).toBeLessThanOrEqual(6e6);
+  for (const lang of ['de', 'en']) expect(offers[lang].bytes).toBeLessThanOrEqual(OFFLINE_COPY_MB * 1e6);
 
   await page.goto(`${root}en/offline/`);
   await expect(copyOf(page, 'en')).toContainText(`${(offers.en.bytes / 1e6).toFixed(1)} MB`);
