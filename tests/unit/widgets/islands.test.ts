@@ -1,7 +1,7 @@
 /** Every component at the root of a Preact tree is wrapped in `withErrorBoundary`. */
 import { globSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { resolve } from 'node:path';
+import { normalize, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { componentsOf, readWidgets } from '#site/build/declarations.ts';
 
@@ -46,5 +46,5 @@ test('only one file catches render errors', () => {
   const catching = globSync('src/**/*.{ts,tsx}').filter((file) =>
     /getDerivedStateFromError|componentDidCatch|useErrorBoundary/.test(read(file)),
   );
-  expect(catching).toEqual([path.normalize('src/widgets/ui/frame/ErrorBoundary.tsx')]);
+  expect(catching).toEqual([normalize('src/widgets/ui/frame/ErrorBoundary.tsx')]);
 });
