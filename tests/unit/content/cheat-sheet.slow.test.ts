@@ -8,8 +8,8 @@ import { isReadOnly } from '#course/how-to/read-only.ts';
 import { harmsSince } from '#course/how-to/run-variant.ts';
 import type { MatrixCluster } from '#course/how-to/schema.ts';
 import { runFrom } from '#course/judge/baseline.ts';
-import { playLine } from '#course/script/play.ts';
 import { runContext } from '#site/how-to/files.ts';
+import { openShell } from '../support/shell.ts';
 
 const { matrix, wording } = runContext();
 const entries = sheet.sections.flatMap<{ line: string; notes?: string[] }>(({ lines }) => lines);
@@ -44,14 +44,13 @@ function typeOn({ start: cluster, values }: MatrixCluster, line: string): Result
   });
   const start = openCluster(cluster).world;
   const simulation = runFrom(start);
-  const type = (text: string): string =>
-    playLine(simulation, { kind: 'command', host: 'PMX1', text }, { session: 'PMX1' });
-  const errors = type('pvenode task list --errors');
-  const output = type(text);
-  const isRefused = simulation.world.shell.sessions.PMX1?.lastExit !== 0;
+  const { run } = openShell(simulation);
+  const errors = run('PMX1', 'pvenode task list --errors').text;
+  const { text: output, exitCode } = run('PMX1', text);
+  const isRefused = exitCode !== 0;
   if (isReadOnly(text)) return { output, hasFailed: isRefused, harms: [] };
   simulation.apply({ kind: 'advance', ms: 300_000 });
-  const hasFailed = isRefused || type('pvenode task list --errors') !== errors;
+  const hasFailed = isRefused || run('PMX1', 'pvenode task list --errors').text !== errors;
   return { output, hasFailed, harms: harmsSince(start, { simulation, wording }).map(({ id }) => id) };
 }
 

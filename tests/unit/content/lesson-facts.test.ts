@@ -9,7 +9,7 @@ import { FULL_PERCENT } from '#my-cluster/limits.ts';
 import { FILL_LIMIT_PERCENT } from '#my-cluster/risks/remedies/plan.ts';
 import { workedValue } from '#site/figures/worked/worked-values.ts';
 import { QUESTION_DESIGN } from '#widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
-import { play } from '../shell/damage/play.ts';
+import { openShell } from '../support/shell.ts';
 
 const TEXTS = globSync(['content/docs/**/*.mdx', 'labs/*/{de,en}.yaml']).map((path) => ({
   path,
@@ -58,7 +58,7 @@ const DUAL_NODE = `PMX1# zpool create tank mirror sda sdb
   PMX1# pvesr create-local-job 100-0 PMX2; pvesr run --id 100-0`;
 
 it('pvesr status lists only its own node, so advice on monitoring names both', () => {
-  play('pair-qdevice', DUAL_NODE, 'PMX1# pvesr status\n=> 100-0\nPMX2# pvesr status\n!> 100-0');
+  openShell('pair-qdevice').play(DUAL_NODE, 'PMX1# pvesr status\n=> 100-0\nPMX2# pvesr status\n!> 100-0');
   const claim = /^.*(?:monitor|überwach).*`pvesr status`.*/gim;
   expectQualified(claim, /both nodes|beiden? Nodes/);
 });
@@ -66,7 +66,12 @@ it('pvesr status lists only its own node, so advice on monitoring names both', (
 it('HA ignores a failed LAN cable, so the architecture has a bond and five ports', () => {
   const managed = 'PMX1# ha-manager add vm:100\n@ advance 1m';
   const unplugged = '@ fault unplug PMX1 eno1\n@ advance 10m';
-  play('pair-qdevice', DUAL_NODE, managed, unplugged, 'PMX2# ha-manager status\n=> vm:100 (PMX1, started)');
+  openShell('pair-qdevice').play(
+    DUAL_NODE,
+    managed,
+    unplugged,
+    'PMX2# ha-manager status\n=> vm:100 (PMX1, started)',
+  );
   expectQualified(/^.*(?:network ports per node|Netzwerkports je Node).*/gm, /bond.*(?:five|fünf)/i);
 });
 

@@ -1,12 +1,12 @@
 /** Builds the dual node with the commands of the core lessons, leaves every other setting alone, and fails a node. */
 import { describe, expect, it } from 'vitest';
-import { parseScriptLine, playLine } from '#course/script/play.ts';
+import { parseScriptLine } from '#course/script/play.ts';
 import { LANGUAGES } from '#i18n/language.ts';
 import { startSimulation } from '#shell/simulation.ts';
 import { answeredSpans } from '#simulator/guests/client-reach.ts';
 import { findLesson } from '#site/course/course-map.ts';
 import { elementsOf, lessonSlugs, literalsIn, readPage } from '#tools/content/lesson-page.ts';
-import { play } from '../shell/damage/play.ts';
+import { openShell } from '../support/shell.ts';
 
 /** The core also shows commands that only read, or that demonstrate a mistake. */
 const BUILDS =
@@ -27,17 +27,14 @@ function shortCourseCommands(lang) {
 
 /** Types a command, answers its questions, and returns its output. It must succeed. */
 function type(simulation, text) {
-  const line = parseScriptLine(text);
-  const view = { session: line.host };
-  const session = () => simulation.world.shell.sessions[line.host];
-  const answer = () => Object.entries(ANSWERS).find(([to]) => session().promptText?.includes(to))?.[1];
-  let output = playLine(simulation, line, view);
-  for (let turn = 0; turn < 5 && answer(); turn++)
-    output += playLine(simulation, { ...line, text: answer() }, view);
-  for (let minute = 0; minute < 60 && session().mode !== 'prompt'; minute++)
-    simulation.apply({ kind: 'advance', ms: 60_000 });
-  expect(session(), `${text}\n${output}`).toMatchObject({ mode: 'prompt', lastExit: 0 });
-  simulation.apply({ kind: 'advance', ms: 30_000 });
+  const { host, text: line } = parseScriptLine(text);
+  const shell = openShell(simulation);
+  const answer = () =>
+    Object.entries(ANSWERS).find(([to]) => shell.session(host).promptText.includes(to))?.[1];
+  let output = shell.paste(host, line).text;
+  for (let turn = 0; turn < 5 && answer(); turn++) output += shell.paste(host, answer()).text;
+  expect(shell.session(host), `${text}\n${output}`).toMatchObject({ mode: 'prompt', lastExit: 0 });
+  shell.advance(30_000);
   return output;
 }
 
@@ -52,7 +49,7 @@ function build(commands) {
     type(simulation, `PMX1# dd if=/dev/urandom of=/dev/zvol/tank/vm-100-disk-0 bs=${gib}G count=1`);
     type(simulation, 'PMX1# qm start 100');
   }
-  return play(simulation, '@ advance 3h');
+  return openShell(simulation).play('@ advance 3h').simulation;
 }
 
 describe('the cluster of the core lessons', () => {
@@ -74,7 +71,7 @@ describe('the cluster of the core lessons', () => {
     expect(type(simulation, 'PMX1# pvesr status')).toMatch(/^100-0 .* 0 +OK$/m);
     const [used, available] = type(simulation, 'PMX2# zfs list -Hpo used,available tank').split('\t');
     expect(Number(used)).toBeGreaterThanOrEqual(Number(available));
-    const { world } = play(simulation, '@ fault power-off PMX1\n@ advance 6m');
+    const { world } = openShell(simulation).play('@ fault power-off PMX1\n@ advance 6m');
     expect(type(simulation, 'PMX2# ha-manager status')).toContain('vm:100 (PMX2, started)');
     expect(answeredSpans(world, '100').at(-1)).toEqual({ host: 'PMX2', sinceMs: expect.any(Number) });
   });

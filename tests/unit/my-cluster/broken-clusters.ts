@@ -5,7 +5,7 @@
 import * as fc from 'fast-check';
 import { poolStateOf } from '#course/exercise/facts/pools.ts';
 import type { GuestSpec, Start } from '#course/start/start.ts';
-import { createShellEngine, typeLine } from '#course/three-architectures/start.ts';
+import { createShellEngine } from '#course/three-architectures/start.ts';
 import { COLLECT_COMMAND } from '#my-cluster/collect-command.ts';
 import type { Failure } from '#my-cluster/report/types.ts';
 import type { ShellWorld } from '#shell/types.ts';
@@ -15,6 +15,7 @@ import { cloneWorld } from '#simulator/kernel/simulation.ts';
 import { isQuorate } from '#simulator/quorum/views.ts';
 import type { ClusterSpec, HostSpec } from '#simulator/scenario.ts';
 import { customClusterSpec } from '#simulator/scenarios/custom-cluster.ts';
+import { openShell } from '../support/shell.ts';
 
 export const SHAPES = {
   pair: { nodes: 2, topology: 'cluster', ceph: 'none' },
@@ -165,14 +166,7 @@ export function startOf({ shape, vdevs, extras, faults, seed }: Design): Start {
 
 /** Runs the collection command of "My cluster" on PMX1 and returns the output that a user would paste. */
 export function collect(base: ShellWorld): string {
-  const engine = createShellEngine(cloneWorld(base, ['events', 'output']));
-  typeLine(engine, 'PMX1', COLLECT_COMMAND);
-  engine.runUntil(engine.world.kernel.nowMs + 90_000);
-  return engine.world.output
-    .slice(base.output.length)
-    .filter(({ stream }) => stream === 'stdout' || stream === 'stderr')
-    .map(({ text }) => text)
-    .join('');
+  return openShell(base).type('PMX1', COLLECT_COMMAND, 90_000).text;
 }
 
 /**

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { buildStart } from '#course/start/build.ts';
 import { startSchema } from '#course/start/schema.ts';
-import { createShellEngine, typeLine } from '#course/three-architectures/start.ts';
+import { createShellEngine } from '#course/three-architectures/start.ts';
 import { anonymise } from '#my-cluster/anonymise.ts';
 import type { Cluster } from '#my-cluster/assumptions.ts';
 import { type CephLoss, cephImpact } from '#my-cluster/report/ceph.ts';
@@ -13,6 +13,7 @@ import { shellDefinition } from '#shell/simulation.ts';
 import type { ShellWorld } from '#shell/types.ts';
 import { isStalled } from '#simulator/ceph/clients.ts';
 import { cloneWorld } from '#simulator/kernel/simulation.ts';
+import { openShell } from '../support/shell.ts';
 import { type CephDesign, cephOutputs, cephPaste, choose, take, withPrompt } from './ceph-outputs.ts';
 import { clusterOf, importOrThrow } from './support.ts';
 
@@ -166,15 +167,9 @@ describe('the simulated copy', () => {
       size: 2,
     };
     const cluster = clusterOf(cephPaste(design).replace(/ 3( .*osd\.)3/, ' 7$17'));
-    const engine = createShellEngine(build(cluster));
+    const shell = openShell(build(cluster));
     const commands = ['ceph -s', 'ceph osd df tree', 'pveceph pool ls | cat', 'cat /etc/network/interfaces'];
-    const printed = commands.map((command) => {
-      const before = engine.world.output.length;
-      typeLine(engine, 'a', command);
-      engine.runUntil(engine.world.kernel.nowMs + 5000);
-      const output = engine.world.output.slice(before).filter(({ stream }) => stream === 'stdout');
-      return withPrompt(command, output.map(({ text }) => text).join(''));
-    });
+    const printed = commands.map((command) => withPrompt(command, shell.type('a', command, 5000).stdout));
     const { ceph, read, nodes } = importOrThrow(cephOutputs().cluster + printed.join('')).inventory;
     const { osds, monitors, pools, flags } = cluster.inventory.ceph ?? {};
     // The copy's disks are larger, so that they hold any guest.

@@ -2,23 +2,19 @@
 import { describe, expect, it } from 'vitest';
 import { DUAL_NODE } from '#course/start/presets.ts';
 import { simulationOf } from '#course/start/simulation.ts';
-import { buildWorld, createShellEngine, typeLine } from '#course/three-architectures/start.ts';
+import { buildWorld } from '#course/three-architectures/start.ts';
 import { COLLECT_COMMAND } from '#my-cluster/collect-command.ts';
 import type { Inventory } from '#my-cluster/inventory.ts';
 import { CLUSTER_TOPICS, NODE_TOPICS } from '#my-cluster/topics.ts';
 import type { ShellWorld } from '#shell/types.ts';
-import { cloneWorld } from '#simulator/kernel/simulation.ts';
+import { openShell } from '../support/shell.ts';
 import { importOrThrow } from './support.ts';
 
 /** Everything that the terminal shows, including the prompt and the command itself. */
 function collect(base: ShellWorld, lines: readonly string[] = [COLLECT_COMMAND]): string {
-  const engine = createShellEngine(cloneWorld(base, ['events', 'output']));
-  for (const line of lines) typeLine(engine, 'PMX1', line);
-  engine.runUntil(base.kernel.nowMs + 30_000);
-  return engine.world.output
-    .slice(base.output.length)
-    .map(({ text }) => text)
-    .join('');
+  const shell = openShell(base);
+  shell.type('PMX1', lines, 30_000);
+  return shell.screen('PMX1', base.output.length);
 }
 
 it.each([

@@ -3,7 +3,7 @@ import { namingOf } from '#course/models/expand-pool/real-names.ts';
 import { readPools } from '#my-cluster/pasted-pools.ts';
 import { preselected } from '#my-cluster/pool-text/boot-signs.ts';
 import { zfsSandboxName } from '#simulator/scenarios/zfs-sandbox-name.ts';
-import { Console } from '../shell/programs/system/console.ts';
+import { openShell } from '../support/shell.ts';
 
 const status = (pool: string, disks: string[], state = 'ONLINE') => `  pool: ${pool}
  state: ${state}
@@ -87,7 +87,7 @@ describe('a legal name', () => {
   });
 
   it('gives commands that the shell runs', () => {
-    const shell = new Console(zfsSandboxName('pair', { version: '2.4', disks: Array(4).fill(4e12) }));
+    const shell = openShell(zfsSandboxName('pair', { version: '2.4', disks: Array(4).fill(4e12) }));
     expect(shell.run('PMX1', "zpool create 'vm store' mirror sda sdb").text).toBe('');
     const [{ names, setup }] = readPools(shell.run('PMX1', 'zpool status; zpool list -v').text);
     expect(setup.rack.map((bytes) => Math.round(bytes / 1e12))).toEqual([4, 4]);

@@ -3,7 +3,7 @@ import { namingOf } from '#course/models/expand-pool/real-names.ts';
 import { writeRack, writeVdevs } from '#course/models/pool-setup/notation.ts';
 import { readPools } from '#my-cluster/pasted-pools.ts';
 import { zfsSandboxName } from '#simulator/scenarios/zfs-sandbox-name.ts';
-import { Console } from '../shell/programs/system/console.ts';
+import { openShell } from '../support/shell.ts';
 
 const STATUS = `  pool: data
  state: ONLINE
@@ -30,7 +30,7 @@ const summary = (text: string) =>
   );
 
 function shellWith(...commands: string[]): (line: string) => string {
-  const shell = new Console(
+  const shell = openShell(
     zfsSandboxName('pair', { version: '2.4', disks: Array(9).fill(4_000_787_030_016) }),
   );
   expect(shell.run('PMX1', commands).text).toBe('');

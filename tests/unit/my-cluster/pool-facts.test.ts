@@ -10,7 +10,6 @@ import { readPools } from '#my-cluster/pasted-pools.ts';
 import { setupOfShown } from '#my-cluster/pool-text/setup.ts';
 import { zfsSandboxName } from '#simulator/scenarios/zfs-sandbox-name.ts';
 import { zfsSizeText } from '#widgets/ui/text/zfs-size-text.ts';
-import { Console } from '../shell/programs/system/console.ts';
 import {
   datasetText,
   listText,
@@ -19,6 +18,7 @@ import {
   TWO_MIRRORS,
   TWO_MIRRORS_LIST,
 } from '../support/pool-outputs.ts';
+import { openShell } from '../support/shell.ts';
 
 const setupIn = (text: string) => readPools(text)[0].setup;
 const terabytes = (bytes: number) => Number((bytes / 1e12).toFixed(2));
@@ -77,7 +77,7 @@ describe('space that a vdev has not claimed', () => {
     ['larger', 'raidz1 sda sdb sdc sdd'],
   ])('gives the stated size when the commands to %s %s run in the simulator', (kind, vdevs) => {
     const disks = [2e12, 4e12, 8e12].flatMap((size) => Array(4).fill(size));
-    const shell = new Console(zfsSandboxName('pair', { version: '2.4', disks: [...disks, 4e12] }));
+    const shell = openShell(zfsSandboxName('pair', { version: '2.4', disks: [...disks, 4e12] }));
     const swaps = ['sda sde', 'sdb sdf', 'sdc sdg', 'sdd sdh'].map((pair) => `zpool replace -w vm ${pair}`);
     expect(shell.run('PMX1', [`zpool create -o ashift=12 vm ${vdevs}`, ...swaps]).text).toBe('');
     const [{ setup, names }] = readPools(shell.run('PMX1', 'zpool status vm; zpool list -v vm').text);

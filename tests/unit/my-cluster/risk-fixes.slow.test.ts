@@ -15,9 +15,10 @@ import { riskText } from '#my-cluster/sentences/risk-text.ts';
 import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { dangerousIn, kindOf } from '#tools/content/dangerous-commands.ts';
 import { LIST } from '../content/dangerous-commands/places.ts';
-import { paste, watchHarms } from '../course/models/pasted/cluster.ts';
+import { watchHarms } from '../course/models/pasted/cluster.ts';
 import { collect, type Design, startOf } from './broken-clusters.ts';
 import { clusterOf, rowsOf } from './support.ts';
+import { openShell } from '../support/shell.ts';
 
 interface Case {
   readonly code: RiskCode;
@@ -221,7 +222,7 @@ function soundCluster(shape: Design['shape'], release?: Start['release'], extras
   const start = { ...startOf({ shape, vdevs: 'mirror sda sdb', extras, faults: [], seed: 1 }), release };
   let simulation = simulationOf(start);
   return {
-    paste: (host: string, lines: readonly string[]) => paste(simulation, host, lines),
+    paste: (host: string, lines: readonly string[]) => openShell(simulation).paste(host, lines).text,
     watch() {
       const { run, harms } = watchHarms(simulation.world);
       simulation = run;

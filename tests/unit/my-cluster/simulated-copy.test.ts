@@ -8,7 +8,7 @@ import { differencesOf } from '#my-cluster/simulated-copy/differences.ts';
 import { simulatedGuests } from '#my-cluster/simulated-copy/guests.ts';
 import { simulatedCopyStart } from '#my-cluster/simulated-copy/start.ts';
 import { CLUSTER_TOPICS, NODE_TOPICS } from '#my-cluster/topics.ts';
-import { play } from '../shell/damage/play.ts';
+import { openShell } from '../support/shell.ts';
 import { copyAfter, disagreements, servingNodeOf } from './simulated-copy-support.ts';
 import { rowsOf } from './support.ts';
 
@@ -135,8 +135,7 @@ describe('the simulated copy of a pasted cluster', () => {
     const simulation = simulationOf(
       simulatedCopyStart(clusterWith({ nodes: withNode('a', { memoryMib: 8192 }), guests })),
     );
-    play(
-      simulation,
+    openShell(simulation).play(
       'a# ha-manager status\n=> ct:100 (a, error)\n=> vm:101 (a, stopped)\n=> vm:102 (a, disabled)\n=> vm:103 (a, error)',
     );
     expect(simulation.world.hardware.hosts.a?.memoryBytes).toBe(2 ** 33);

@@ -8,6 +8,7 @@ import { withSummary } from '#course/progress/summary.ts';
 import type { ShellWorld } from '#shell/types.ts';
 import { recordSuccessors } from '#site/course/merged-lessons.ts';
 import { listedHosts, type Sample } from '../../released/samples.ts';
+import { openShell } from '../support/shell.ts';
 
 /** The record that a page has after it has read the sample's storage, file or SCORM summary. */
 export function recordOf({ local = {}, file, suspendData }: Sample) {
@@ -28,15 +29,9 @@ export function expectTexts(shown: string, { expected: { kept } }: Sample): void
 
 /** Types the sample's read-only lines into a scene or a simulation, and returns what they print. */
 export function answersOf(run, { asks = {} }: Sample): string {
-  const from = run.world.output.length;
-  for (const [host, text] of Object.entries(asks)) {
-    if (!run.world.shell.sessions[host]) run.apply({ kind: 'shell.open', session: host, host });
-    run.apply({ kind: 'shell.line', session: host, text });
-    run.apply({ kind: 'advance', ms: 5000 });
-  }
-  return run.world.output
-    .slice(from)
-    .map(({ text }) => text)
+  const { type } = openShell(run);
+  return Object.entries(asks)
+    .map(([host, line]) => type(host, line, 5000).text)
     .join('');
 }
 

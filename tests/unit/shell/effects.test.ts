@@ -1,9 +1,9 @@
 /** A command either has its effect, or fails as not simulated and changes nothing. */
 import { describe, expect, it } from 'vitest';
-import { Console } from './programs/system/console.ts';
+import { openShell, type Shell } from '../support/shell.ts';
 
-function prepared(): Console {
-  const on = new Console('pair');
+function prepared(): Shell {
+  const on = openShell('pair');
   on.run('PMX1', [
     'zpool create tank mirror sda sdb; zfs create tank/d; zfs create -V 1G tank/v; zfs snapshot tank/d@s',
     'zpool create spare sdc; zpool export spare; mkfs.ext4 /dev/sdd; qm create 100',
@@ -138,7 +138,7 @@ describe('the effect of a command', () => {
 it.each(['qm stop 100', 'pvenode stopall --timeout 5'])(
   '`%s` acts itself after `disarm-ha ignore`',
   (line) => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run(
       'PMX1',
       'qm create 100; ha-manager add vm:100; sleep 60; ha-manager crm-command disarm-ha ignore; sleep 60',
@@ -154,7 +154,7 @@ it.each([
   ['disable corosync pveproxy cron', 'corosync pveproxy cron', 'active active inactive'],
   ['mask pveproxy', 'pveproxy spiceproxy', 'inactive active'],
 ])('a boot after `systemctl %s` starts what enabled units want', (change, units, states) => {
-  const on = new Console('pair');
+  const on = openShell('pair');
   on.run('PMX1', `systemctl ${change}; reboot`);
   on.advance(300_000);
   on.open('PMX1');

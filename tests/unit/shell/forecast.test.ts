@@ -1,9 +1,9 @@
 /** The forecast of a guest's recovery matches what the simulation then does. */
 import { describe, expect, it } from 'vitest';
 import { type Forecast, forecast } from '#shell/forecast.ts';
-import { Console } from './programs/system/console.ts';
+import { openShell, type Shell } from '../support/shell.ts';
 
-function runForecast(terminal: Console, ...vmids: readonly string[]): Forecast {
+function runForecast(terminal: Shell, ...vmids: readonly string[]): Forecast {
   const steps = forecast(terminal.world, vmids);
   for (;;) {
     const { done, value } = steps.next();
@@ -11,8 +11,8 @@ function runForecast(terminal: Console, ...vmids: readonly string[]): Forecast {
   }
 }
 
-function clusterWithGuest(): Console {
-  const terminal = new Console('trio');
+function clusterWithGuest(): Shell {
+  const terminal = openShell('trio');
   terminal.run('PMX1', ['qm create 100 --name web', 'ha-manager add vm:100']);
   terminal.advance(120_000);
   return terminal;

@@ -7,11 +7,10 @@ import { describe, expect, it } from 'vitest';
 import { startSimulation } from '#shell/simulation.ts';
 import { presets } from '#simulator/scenarios/presets.ts';
 import { zfsSandboxSpec } from '#simulator/scenarios/zfs-sandbox.ts';
-import { play } from './damage/play.ts';
-import { Console } from './programs/system/console.ts';
+import { openShell } from '../support/shell.ts';
 
 describe('on a node with a pool', () => {
-  const on = new Console('pair');
+  const on = openShell('pair');
   on.run('PMX1', 'zpool create tank sda special sdb; zfs create tank/iso');
 
   it.each([
@@ -98,8 +97,7 @@ describe('on a node with a pool', () => {
 });
 
 it('has no JSON output and no `scrub -C` in OpenZFS 2.2', () => {
-  play(
-    'pair-8.4',
+  openShell('pair-8.4').play(
     ...['zpool status', 'zpool list', 'zpool get', 'zfs list', 'zfs get', 'zfs mount'].map(
       (command) => `PMX1# ${command} -j\n=> invalid option 'j'\n!> [-j`,
     ),
@@ -111,8 +109,7 @@ describe('what OpenZFS 2.4 changed', () => {
   const POOL = 'PMX1# zpool create tank sda; echo a > /tank/a';
 
   it('is missing in 2.3', () => {
-    play(
-      startSimulation(zfsSandboxSpec(presets.pair, { version: '2.3', disks: [2 ** 33] })),
+    openShell(startSimulation(zfsSandboxSpec(presets.pair, { version: '2.3', disks: [2 ** 33] }))).play(
       POOL,
       `PMX1# zfs rewrite -P /tank/a
       => invalid option 'P'
@@ -132,8 +129,7 @@ describe('what OpenZFS 2.4 changed', () => {
   });
 
   it('is there in 2.4', () => {
-    play(
-      startSimulation(zfsSandboxSpec(presets.pair, { version: '2.4', disks: [2 ** 33] })),
+    openShell(startSimulation(zfsSandboxSpec(presets.pair, { version: '2.4', disks: [2 ** 33] }))).play(
       POOL,
       `PMX1# zfs rewrite -Pv /tank/a
       => /tank/a

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { TestShell } from './small-world.ts';
+import { smallWorldShell } from './small-world.ts';
 
 /** Command line → what bash 5.2 prints. */
 const PRINTED: readonly (readonly [string, string])[] = [
@@ -86,12 +86,12 @@ const REFUSED: readonly (readonly [string, string, number])[] = [
 
 describe('the language of the shell', () => {
   it.each(PRINTED)('%s', (line, expected) => {
-    expect(new TestShell().type(line)).toBe(expected);
+    expect(smallWorldShell().type('PMX1', line.split('\n')).text).toBe(expected);
   });
 
   it.each(REFUSED)('%s is refused', (line, message, exitCode) => {
-    const typist = new TestShell();
-    expect(typist.type(line)).toBe(message);
-    expect(typist.exitCode).toBe(exitCode);
+    const shell = smallWorldShell();
+    expect(shell.type('PMX1', line.split('\n')).text).toBe(message);
+    expect(shell.session('PMX1').lastExit).toBe(exitCode);
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from './programs/system/console.ts';
+import { openShell } from '../support/shell.ts';
 
-const run = (line: string) => new Console().run('PMX1', line);
+const run = (line: string) => openShell().run('PMX1', line);
 
 describe('large input within the limits', () => {
   it.each([
@@ -42,7 +42,7 @@ describe('past a limit, the line stops with a message and prints no result', () 
       'more than 96 MiB of text since the cluster was reset',
     ],
   ])('%s', (line, cause) => {
-    const terminal = new Console('pair');
+    const terminal = openShell('pair');
     expect(terminal.run('PMX1', `${line}; echo next`)).toMatchObject({
       exitCode: 1,
       text: `Quorate: simulator limit reached, command stopped: ${cause}\n`,

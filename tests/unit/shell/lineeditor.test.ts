@@ -3,7 +3,7 @@ import { completeLine } from '#shell/lineeditor/completion.ts';
 import { searchLabel } from '#shell/lineeditor/history.ts';
 import { EMPTY_LINE, type Line } from '#shell/lineeditor/line.ts';
 import { type Effect, pressKey } from '#shell/lineeditor/press-key.ts';
-import { TestShell } from './small-world.ts';
+import { smallWorldShell } from './small-world.ts';
 
 const HISTORY = ['pvecm status', 'ls /etc', 'pvecm nodes'];
 
@@ -76,11 +76,11 @@ describe('editing a line', () => {
 });
 
 describe('completion', () => {
-  const typist = new TestShell();
-  typist.type('touch "a file" alone; mkdir dir; export MYVALUE=1');
+  const shell = smallWorldShell();
+  shell.type('PMX1', 'touch "a file" alone; mkdir dir; export MYVALUE=1');
 
   function complete(text: string): string {
-    const { start, insertion } = completeLine(typist.simulation.world, typist.session(), text);
+    const { start, insertion } = completeLine(shell.simulation.world, shell.session('PMX1'), text);
     return text.slice(0, start) + insertion;
   }
 
@@ -101,7 +101,7 @@ describe('completion', () => {
   });
 
   it('lists the candidates when they have no longer common prefix', () => {
-    const { candidates } = completeLine(typist.simulation.world, typist.session(), 'cat /etc/host');
+    const { candidates } = completeLine(shell.simulation.world, shell.session('PMX1'), 'cat /etc/host');
     expect(candidates.map((candidate) => candidate.label)).toEqual(['hostname', 'hosts']);
   });
 });

@@ -2,10 +2,10 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { expandNames } from '#shell/not-simulated.ts';
 import { smartctl } from '#shell/programs/block/smartctl.ts';
 import { isUnsimulatedFile } from '#shell/unsimulated-files.ts';
-import { Console } from './programs/system/console.ts';
+import { openShell } from '../support/shell.ts';
 
 describe('what the simulator lacks', () => {
-  const on = new Console('pair-qdevice');
+  const on = openShell('pair-qdevice');
 
   it('is listed in a compact notation', () => {
     expect(expandNames('-ab --all\n pv{s,scan} -{name}')).toEqual([
@@ -53,7 +53,7 @@ describe('what the simulator lacks', () => {
   });
 
   it('includes the units and mounts of Ceph only where Ceph is installed', () => {
-    const ceph = new Console('trio-ceph');
+    const ceph = openShell('trio-ceph');
     for (const line of ['systemctl restart ceph-osd.target', 'ls /mnt/pve/cephfs']) {
       expect(ceph.run('PMX1', line).text).toContain('not simulated');
       expect(on.run('PMX1', line).text).toMatch(/not found|No such file/);
@@ -75,7 +75,7 @@ describe('an internal exception', () => {
       throw new TypeError('broken');
     });
     onTestFinished(() => spy.mockRestore());
-    const on = new Console();
+    const on = openShell();
     on.simulation.apply({
       kind: 'shell.open',
       session: 'tab',

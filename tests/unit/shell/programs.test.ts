@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { TestShell } from './small-world.ts';
+import { smallWorldShell } from './small-world.ts';
 
 /** Command line → what GNU coreutils 9.7, grep 3.11, sed 4.9 and mawk print on Debian 13. */
 const PRINTED: readonly (readonly [string, string])[] = [
@@ -126,29 +126,29 @@ const REFUSED: readonly (readonly [string, string, number])[] = [
 
 describe('core utilities', () => {
   it.each(PRINTED)('%s', (line, expected) => {
-    expect(new TestShell().type(line)).toBe(expected);
+    expect(smallWorldShell().type('PMX1', line).text).toBe(expected);
   });
 
   it.each(REFUSED)('%s is refused', (line, message, exitCode) => {
-    const typist = new TestShell();
-    expect(typist.type(line)).toBe(message);
-    expect(typist.exitCode).toBe(exitCode);
+    const shell = smallWorldShell();
+    expect(shell.type('PMX1', line).text).toBe(message);
+    expect(shell.session('PMX1').lastExit).toBe(exitCode);
   });
 
   it('follows a file until it is interrupted', () => {
-    const typist = new TestShell();
-    typist.open('PMX2');
-    typist.type('echo a > log; tail -f log');
-    expect(typist.session().mode).toBe('busy');
-    typist.key('ctrl-c');
-    expect(typist.exitCode).toBe(130);
+    const shell = smallWorldShell();
+    shell.open('PMX2');
+    shell.type('PMX1', 'echo a > log; tail -f log');
+    expect(shell.session('PMX1').mode).toBe('busy');
+    shell.pressKey('PMX1', 'ctrl-c', 0);
+    expect(shell.session('PMX1').lastExit).toBe(130);
   });
 
   it('pages long text and quits on q', () => {
-    const typist = new TestShell();
-    expect(typist.type('seq 100 | less').split('\n')).toHaveLength(30);
-    expect(typist.session().mode).toBe('keys');
-    typist.simulation.apply({ kind: 'shell.type', session: typist.session().id, data: 'q' });
-    expect(typist.session().mode).toBe('prompt');
+    const shell = smallWorldShell();
+    expect(shell.type('PMX1', 'seq 100 | less').text.split('\n')).toHaveLength(30);
+    expect(shell.session('PMX1').mode).toBe('keys');
+    shell.simulation.apply({ kind: 'shell.type', session: shell.session('PMX1').id, data: 'q' });
+    expect(shell.session('PMX1').mode).toBe('prompt');
   });
 });

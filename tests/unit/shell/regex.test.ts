@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { backtrackingRegex } from '#shell/regex/backtracking.ts';
-import { Console } from './programs/system/console.ts';
+import { openShell } from '../support/shell.ts';
 
-const terminal = new Console();
+const terminal = openShell();
 const output = (line: string) => terminal.run('PMX1', line).text.trimEnd();
 const LONG = `${'a'.repeat(60)}c`;
 const STARS = `${'*a'.repeat(20)}*b`;

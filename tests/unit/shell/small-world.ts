@@ -15,6 +15,7 @@ import type { OsHost } from '#simulator/os/types.ts';
 import { emptyPmxcfsState } from '#simulator/pmxcfs/subsystem.ts';
 import { emptyQuorumState } from '#simulator/quorum/state.ts';
 import { emptyZfsHost } from '#simulator/zfs/subsystem.ts';
+import { openShell } from '../support/shell.ts';
 
 /** 22 November 2026, 08:00 UTC. */
 const START_EPOCH_MS = Date.UTC(2026, 10, 22, 8);
@@ -83,68 +84,13 @@ function smallWorld(): ShellWorld {
   };
 }
 
-/** A shell on the small test World, with helpers to type commands and read their output. */
-export class TestShell {
-  readonly simulation: Simulation<ShellWorld>;
-
-  constructor() {
-    this.simulation = new Simulation<ShellWorld>({
-      start: smallWorld,
-      subsystems: [() => shellSubsystem(programs)],
-      clone: (world) => cloneWorld(world, ['events', 'output']),
-    });
-    this.open('PMX1');
-  }
-
-  open(host: string): void {
-    this.simulation.apply({ kind: 'shell.open', session: host, host });
-  }
-
-  /** Types a line and advances the time by `ms`. Returns the output, including standard error. */
-  type(line: string, ms = 0, session = 'PMX1'): string {
-    const from = this.simulation.world.output.length;
-    for (const text of line.split('\n')) this.simulation.apply({ kind: 'shell.line', session, text });
-    if (ms > 0) this.simulation.apply({ kind: 'advance', ms });
-    return this.printed(from, session);
-  }
-
-  key(key: 'ctrl-c' | 'ctrl-d' | 'ctrl-z', session = 'PMX1'): string {
-    const from = this.simulation.world.output.length;
-    this.simulation.apply({ kind: 'shell.key', session, key });
-    return this.printed(from, session);
-  }
-
-  advance(ms: number): string {
-    const from = this.simulation.world.output.length;
-    this.simulation.apply({ kind: 'advance', ms });
-    return this.printed(from, 'PMX1');
-  }
-
-  session(id = 'PMX1') {
-    const session = this.simulation.world.shell.sessions[id];
-    if (!session) throw new Error(`no session ${id}`);
-    return session;
-  }
-
-  get exitCode(): number {
-    return this.session().lastExit;
-  }
-
-  /** Everything the terminal shows, prompts and echo included. */
-  screen(session = 'PMX1'): string {
-    return this.simulation.world.output
-      .filter((chunk) => chunk.session === session)
-      .map((chunk) => chunk.text)
-      .join('');
-  }
-
-  printed(from: number, session: string): string {
-    return this.simulation.world.output
-      .slice(from)
-      .filter(
-        (chunk) => chunk.session === session && (chunk.stream === 'stdout' || chunk.stream === 'stderr'),
-      )
-      .map((chunk) => chunk.text)
-      .join('');
-  }
+/** A shell on the small World, logged in on PMX1 in a terminal of the usual size. */
+export function smallWorldShell() {
+  const simulation = new Simulation<ShellWorld>({
+    start: smallWorld,
+    subsystems: [() => shellSubsystem(programs)],
+    clone: (world) => cloneWorld(world, ['events', 'output']),
+  });
+  simulation.apply({ kind: 'shell.open', session: 'PMX1', host: 'PMX1' });
+  return openShell(simulation);
 }

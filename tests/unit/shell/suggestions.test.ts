@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from './programs/system/console.ts';
+import { openShell } from '../support/shell.ts';
 
 describe('a mistyped command', () => {
-  const on = new Console('pair-qdevice');
+  const on = openShell('pair-qdevice');
 
   it.each([
     ['pve version', '"pveversion"'],
@@ -52,7 +52,7 @@ describe('a mistyped command', () => {
 });
 
 describe('a mistyped name', () => {
-  const on = new Console('pair-qdevice');
+  const on = openShell('pair-qdevice');
   on.run('PMX1', 'zpool create tank sda; pvesm add zfspool vmdata --pool tank; qm create 100');
   on.simulation.apply({ kind: 'shell.open', session: 'tab', host: 'PMX1', lang: 'en' });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { TestShell } from './small-world.ts';
+import { smallWorldShell } from './small-world.ts';
 
 const took = (real: string) => `\nreal\t${real}\nuser\t0m0.000s\nsys\t0m0.000s\n`;
 
@@ -29,12 +29,12 @@ const PRINTED: readonly (readonly [string, string])[] = [
 
 describe('time', () => {
   it.each(PRINTED)('%s', (line, printed) => {
-    expect(new TestShell().type(line, 100_000)).toBe(printed);
+    expect(smallWorldShell().type('PMX1', line, 100_000).text).toBe(printed);
   });
 
   it('also reports the duration of an interrupted command', () => {
-    const typist = new TestShell();
-    typist.type('time sleep 100', 4_500);
-    expect(typist.key('ctrl-c')).toBe(took('0m4.500s'));
+    const shell = smallWorldShell();
+    shell.type('PMX1', 'time sleep 100', 4_500);
+    expect(shell.pressKey('PMX1', 'ctrl-c', 0).text).toBe(took('0m4.500s'));
   });
 });

@@ -9,7 +9,7 @@ import { UNSIMULATED as LVM, UNSIMULATED_IN_ALL } from '#shell/programs/lvm/unsi
 import { UNSIMULATED as SYSTEM } from '#shell/programs/system/unsimulated-options.ts';
 import { optionNames, optionsOf } from '#shell/pve-cli/declaration.ts';
 import { UNSIMULATED as PVE } from '#shell/pve-cli/unsimulated-options.ts';
-import { terminalOf } from './programs/pvecm-terminal.ts';
+import { openShell } from '../support/shell.ts';
 
 const LISTS = [
   ...[BLOCK, CORE, COROSYNC, SYSTEM].flatMap((table) => Object.entries(table)),
@@ -17,14 +17,14 @@ const LISTS = [
 ];
 
 describe('a listed option is reported as not simulated', () => {
-  const { type, world } = terminalOf('pair-qdevice');
+  const { run, world } = openShell('pair-qdevice');
   const witness = Object.values(world.hardware.hosts).find(({ role }) => role !== 'pve').name;
 
   it.each(LISTS.filter(([, list]) => list.includes('-')))('by %s', (name, list) => {
     const options = expandNames(list).filter((option) => /^-[^*]+$/.test(option));
     const host = name === 'corosync-qnetd-tool' ? witness : 'PMX1';
     const program = name === 'mkfs' ? 'mkfs.ext4' : name;
-    const { text } = type(host, options.map((option) => `${program} '${option}'`).join('; '));
+    const { text } = run(host, options.map((option) => `${program} '${option}'`).join('; '));
     const refused = [...text.matchAll(/(\S+): not simulated yet/g)].map(([, option]) => option);
     expect(options.filter((option) => !refused.includes(option))).toEqual([]);
   });

@@ -2,35 +2,9 @@
 import { startSimulation } from '#shell/simulation.ts';
 import type { ShellWorld } from '#shell/types.ts';
 import type { Simulation } from '#simulator/kernel/simulation.ts';
+import { openShell } from '../support/shell.ts';
 
 const MINUTE_MS = 60_000;
-
-/** Returns the id of a session on the host, opening a new one after each boot. */
-function loginOn(simulation: Simulation<ShellWorld>, host: string): string {
-  const session = `${host} ${simulation.world.os[host]?.bootCount}`;
-  if (simulation.world.shell.sessions[session] === undefined) {
-    simulation.apply({ kind: 'shell.open', session, host });
-  }
-  return session;
-}
-
-/** Types a line without advancing the time. */
-export function startCommand(simulation: Simulation<ShellWorld>, host: string, text: string): void {
-  simulation.apply({ kind: 'shell.line', session: loginOn(simulation, host), text });
-}
-
-/** Types a line and returns the output of the next three seconds. */
-export function type(simulation: Simulation<ShellWorld>, host: string, text: string): string {
-  const session = loginOn(simulation, host);
-  const before = simulation.world.output.length;
-  simulation.apply({ kind: 'shell.line', session, text });
-  simulation.apply({ kind: 'advance', ms: 3000 });
-  return simulation.world.output
-    .slice(before)
-    .filter(({ stream }) => stream === 'stdout' || stream === 'stderr')
-    .map((chunk) => chunk.text)
-    .join('');
-}
 
 export function wait(simulation: Simulation<ShellWorld>, minutes: number): void {
   simulation.apply({ kind: 'advance', ms: minutes * MINUTE_MS });
@@ -44,20 +18,24 @@ export function power(simulation: Simulation<ShellWorld>, host: string, state: '
 export function startPair(): Simulation<ShellWorld> {
   const simulation = startSimulation('pair-qdevice');
   for (const host of ['PMX1', 'PMX2']) {
-    type(simulation, host, 'zpool create tank mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B');
+    openShell(simulation).type(
+      host,
+      'zpool create tank mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B',
+      3000,
+    );
   }
-  type(
-    simulation,
+  openShell(simulation).type(
     'PMX1',
     "printf 'zfspool: vmdata\\n\\tpool tank\\n\\tsparse 1\\n\\n' >> /etc/pve/storage.cfg",
+    3000,
   );
-  type(simulation, 'PMX1', 'zfs create -s -V 32G tank/vm-100-disk-0');
-  type(
-    simulation,
+  openShell(simulation).type('PMX1', 'zfs create -s -V 32G tank/vm-100-disk-0', 3000);
+  openShell(simulation).type(
     'PMX1',
     "printf 'scsi0: vmdata:vm-100-disk-0,size=32G\\n' > /etc/pve/qemu-server/100.conf",
+    3000,
   );
-  type(simulation, 'PMX1', 'qm start 100');
+  openShell(simulation).type('PMX1', 'qm start 100', 3000);
   wait(simulation, 1);
   return simulation;
 }

@@ -1,6 +1,6 @@
 /** Plays the single dangerous commands that the site recommends, while HA guests run. */
 import { expect, it } from 'vitest';
-import { play } from '../../shell/damage/play.ts';
+import { openShell } from '../../support/shell.ts';
 import { CASES } from './cases.ts';
 import { HaCluster } from './cluster.ts';
 
@@ -12,7 +12,7 @@ it.each(CASES)(
     const cluster = new HaCluster(start);
     for (const typed of [...lines, '@ wait']) {
       if (typed === '@ wait') cluster.wait(SETTLE_SECONDS);
-      else if (typed.startsWith('@')) play(cluster.run, typed);
+      else if (typed.startsWith('@')) openShell(cluster.run).play(typed);
       else cluster.type(...typed.split('# '));
     }
     expect(cluster.harms()).toEqual(costs);

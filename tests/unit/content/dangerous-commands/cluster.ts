@@ -2,10 +2,9 @@
 import { expect } from 'vitest';
 import { runSync } from '#course/base/task.ts';
 import { openCluster } from '#course/how-to/clusters.ts';
-import { playLine } from '#course/script/play.ts';
 import { playSetup } from '#course/start/setup.ts';
-import { paste, watchHarms } from '../../course/models/pasted/cluster.ts';
-import { play } from '../../shell/damage/play.ts';
+import { watchHarms } from '../../course/models/pasted/cluster.ts';
+import { openShell } from '../../support/shell.ts';
 
 const ANSWERS = { password: 'proxmox', 'yes/no': 'yes', '[Y/n]': 'y' };
 
@@ -40,16 +39,15 @@ export class HaCluster {
     runSync(playSetup(building, { cluster, workload, setup: ['@ advance 7m'] }, undefined));
     this.run = building;
     expect(this.running()).toEqual(guests.map(({ id, host }) => `${id} on ${host}`));
-    Object.assign(this, watchHarms(play(building, broken).world));
+    Object.assign(this, watchHarms(openShell(building).play(broken).world));
   }
 
   /** Types a command, answers its questions and returns its output, whether it fails or not. */
   try(host, line) {
     const session = () => this.run.world.shell.sessions[host];
     const answer = () => Object.entries(ANSWERS).find(([to]) => session().promptText?.includes(to))?.[1];
-    let output = paste(this.run, host, [line]);
-    for (let turn = 0; turn < 5 && answer(); turn++)
-      output += playLine(this.run, { kind: 'command', host, text: answer() }, { session: host });
+    let output = openShell(this.run).paste(host, [line]).text;
+    for (let turn = 0; turn < 5 && answer(); turn++) output += openShell(this.run).paste(host, answer()).text;
     do this.wait(5);
     while (session().mode === 'busy');
     return { output, hasFailed: session().lastExit !== 0 };

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { pageFile } from '#site/how-to/files.ts';
-import { play } from '../../shell/damage/play.ts';
+import { openShell } from '../../support/shell.ts';
 import { GUESTS, HaCluster } from './cluster.ts';
 
 const optionIn = (slug, lang) =>
@@ -21,7 +21,7 @@ it.each([
   cluster.type('PMX1', 'ha-manager set vm:100 --state ignored');
   cluster.wait(30);
   cluster.type('PMX1', 'qm migrate 100 PMX2 --online --with-local-disks');
-  play(cluster.run, 'PMX1# poweroff\n@ advance 3m\n@ fault power-on PMX1\n@ advance 4m');
+  openShell(cluster.run).play('PMX1# poweroff\n@ advance 3m\n@ fault power-on PMX1\n@ advance 4m');
   cluster.type('PMX2', `ha-manager set vm:100 ${option} --state started`);
   cluster.wait(300);
   expect(cluster.running()).toEqual([`100 on ${node}`]);

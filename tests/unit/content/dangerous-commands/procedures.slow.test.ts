@@ -6,7 +6,7 @@ import { runContext } from '#site/how-to/files.ts';
 import { actionsIn } from '#tools/content/dangerous-actions.ts';
 import { nodesOf, textOf } from '#tools/content/lesson-page.ts';
 import { dayAfter } from '#tools/exercise/day-after.ts';
-import { play } from '../../shell/damage/play.ts';
+import { openShell } from '../../support/shell.ts';
 import { GUESTS, HaCluster } from './cluster.ts';
 import { cuesIn, deleteJobs, entry, markdown, pageIn } from './error-page.ts';
 
@@ -37,7 +37,7 @@ function harmsOfDayAfter({ run }) {
 /** The day after with all machines on, and once more after this node has been shut down. */
 function expectDayAfter(cluster, node) {
   expect(harmsOfDayAfter(cluster)).toEqual([]);
-  play(cluster.run, `${node}# poweroff\n@ advance 3m`);
+  openShell(cluster.run).play(`${node}# poweroff\n@ advance 3m`);
   expect(harmsOfDayAfter(cluster)).toEqual([]);
 }
 
@@ -130,7 +130,7 @@ describe('separating a node', () => {
     deleteJobs(cluster, () => true);
     for (const command of stop) for (const node of ['PMX1', 'PMX2']) cluster.type(node, command);
     if (name === 'pair-qdevice') cluster.type('PMX1', ...cuesIn(stepsIn(lang)[3]));
-    play(cluster.run, 'PMX2# poweroff\n@ advance 5m');
+    openShell(cluster.run).play('PMX2# poweroff\n@ advance 5m');
     cluster.type('PMX1', ...removalIn(lang), 'rm -r /etc/pve/nodes/PMX2', ...start.slice(0, 1));
     cluster.wait(300);
     expect(accidentsOf(cluster)).toEqual(accidents);
@@ -212,14 +212,14 @@ describe('a node that its cluster has removed', () => {
   function follow(cluster, text, cues = cuesOf(text)) {
     const pulled = ['eno2', 'eno3', ...(pullsCables(text) ? ['eno1'] : [])];
     const cables = (fault) => pulled.map((card) => `@ fault ${fault} PMX2 ${card}`);
-    play(cluster.run, ...cables('unplug'), '@ fault power-on PMX2\n@ advance 7m');
+    openShell(cluster.run).play(...cables('unplug'), '@ fault power-on PMX2\n@ advance 7m');
     for (const cue of cues.filter((one) => one !== 'Start at boot')) {
       if (cue === 'how-to/add-node/') break;
       const output = cluster.type('PMX2', cue);
       if (cue.endsWith(' list') && /\b10\d\b/.test(output)) return 'reinstalls';
       cluster.wait(300);
     }
-    play(cluster.run, ...cables('plug'));
+    openShell(cluster.run).play(...cables('plug'));
     return 'joins';
   }
 
@@ -237,7 +237,7 @@ describe('a node that its cluster has removed', () => {
       'starts no guest that has “Start at boot”, with the old QDevice host %s',
       (power) => {
         const cluster = removed({ hasGuest: true });
-        if (power === 'off') play(cluster.run, '@ fault power-off zeuge');
+        if (power === 'off') openShell(cluster.run).play('@ fault power-off zeuge');
         const outcome = follow(cluster, text);
         expect(cluster.running()).toEqual(RUNNING);
         expect(outcome).toBe('reinstalls');

@@ -3,11 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { prefersNode } from '#course/exercise/facts/cluster.ts';
 import { lintExercise } from '#course/exercise/lint.ts';
 import { readExercise } from '#site/exercises/files.ts';
-import { Console } from '../../shell/programs/system/console.ts';
+import { openShell } from '../../support/shell.ts';
 
 describe('prefersNode', () => {
   function isPreferred(...options: readonly string[]): boolean {
-    const cluster = new Console('pair-qdevice');
+    const cluster = openShell('pair-qdevice');
     cluster.run('PMX1', 'qm create 100; ha-manager add vm:100 --state stopped');
     if (options.length > 0) {
       const added = `ha-manager rules add node-affinity home --resources vm:100 ${options.join(' ')}`;

@@ -6,6 +6,7 @@ import { parseSolution } from '#course/script/script.ts';
 import { simulationTarget } from '#course/script/target.ts';
 import { startSimulation } from '#shell/simulation.ts';
 import { loadExercise } from '#site/exercises/index.ts';
+import { openShell } from '../../support/shell.ts';
 
 const liveDemo = await loadExercise('live-demo');
 /** The player is tested on the demo's first part: from two empty nodes to three votes. */
@@ -15,17 +16,9 @@ const LAST = opening.length;
 function setUp(seed = 1) {
   const simulation = startSimulation('empty-pair', seed);
   const player = new DemoPlayer(opening, simulationTarget(simulation));
-  const type = (host: string, ...lines: readonly string[]) => {
-    simulation.apply({ kind: 'shell.open', session: host, host });
-    for (const text of lines) {
-      simulation.apply({ kind: 'shell.line', session: host, text });
-      for (let look = 0; look < 1000 && simulation.world.shell.sessions[host]?.mode === 'busy'; look++) {
-        simulation.apply({ kind: 'advance', ms: 100 });
-      }
-    }
-  };
+  const { run } = openShell(simulation);
   const indexOf = (id: string) => opening.findIndex((step) => step.id === id);
-  return { simulation, player, type, indexOf };
+  return { simulation, player, run, indexOf };
 }
 
 /** Plays to the end as a page would, and returns every instruction. */
@@ -103,10 +96,10 @@ describe('pausing', () => {
 
 describe('taking over', () => {
   it('is undone by a jump', () => {
-    const { player, type, simulation, indexOf } = setUp();
+    const { player, run, simulation, indexOf } = setUp();
     player.jump(indexOf('join'));
     player.takeOver();
-    type('PMX1', 'systemctl stop corosync');
+    run('PMX1', 'systemctl stop corosync');
     expect(player.jump(indexOf('witness'))).toBeUndefined();
     expect(memberCount(simulation.world, 'PMX1')).toBe(2);
   });
@@ -122,34 +115,34 @@ describe('taking over', () => {
 
   it('resumes after a step that the learner has completed', () => {
     const scene = setUp();
-    const { player, type, indexOf } = scene;
+    const { player, run, indexOf } = scene;
     player.jump(indexOf('create'));
     player.takeOver();
-    type('PMX1', 'pvecm create pve-cluster --link0 10.10.10.11 --link1 10.10.20.11');
+    run('PMX1', 'pvecm create pve-cluster --link0 10.10.10.11 --link1 10.10.20.11');
     expect(player.handBack()).toEqual({ kind: 'continued', step: indexOf('create') + 1 });
     expect(playAll(scene).at(-1)?.kind).toBe('finished');
   });
 
   it('resumes after the furthest step that the learner has completed, also from the middle of a step', () => {
     const scene = setUp();
-    const { player, type, indexOf } = scene;
+    const { player, run, indexOf } = scene;
     player.jump(indexOf('join'));
     player.play();
     for (let count = 0; count < 12; count++) player.next();
     player.takeOver();
-    type('PMX2', 'pvecm add 192.0.2.11 --link0 10.10.10.12 --link1 10.10.20.12', 'proxmox', 'yes');
-    type('zeuge', 'apt install -y corosync-qnetd', 'cd /etc', 'ping 192.0.2.11');
+    run('PMX2', ['pvecm add 192.0.2.11 --link0 10.10.10.12 --link1 10.10.20.12', 'proxmox', 'yes']);
+    run('zeuge', ['apt install -y corosync-qnetd', 'cd /etc', 'ping 192.0.2.11']);
     expect(player.handBack()).toEqual({ kind: 'continued', step: indexOf('witness') + 1 });
     expect(playAll(scene).at(-1)?.kind).toBe('finished');
   });
 
   it('reports when the learner has left the script, and resumes after a jump back', () => {
     const scene = setUp();
-    const { player, simulation, type, indexOf } = scene;
+    const { player, simulation, run, indexOf } = scene;
     player.jump(indexOf('create'));
     const begin = simulation.nowMs;
     player.takeOver();
-    type('PMX1', 'pvecm create wrong-name');
+    run('PMX1', 'pvecm create wrong-name');
     const answer = player.handBack();
     expect(answer.kind).toBe('astray');
     expect(answer.kind === 'astray' && answer.reasons.join()).toContain('pve-cluster');
@@ -161,10 +154,10 @@ describe('taking over', () => {
 
   it('returns terminals to their prompt if they were left inside ssh or a program', () => {
     const scene = setUp();
-    const { player, simulation, type, indexOf } = scene;
+    const { player, simulation, run, indexOf } = scene;
     player.jump(indexOf('two-of-two'));
     player.takeOver();
-    type('PMX1', 'ssh PMX2', 'cd /tmp', 'journalctl -f');
+    run('PMX1', ['ssh PMX2', 'cd /tmp', 'journalctl -f']);
     player.handBack();
     const session = simulation.world.shell.sessions.PMX1;
     expect([session?.mode, session?.host, session?.cwd]).toEqual(['prompt', 'PMX1', '/root']);

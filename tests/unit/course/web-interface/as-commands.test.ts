@@ -1,18 +1,17 @@
 /** A click in the web interface has the same effect as its command, but its shell session is hidden. */
 import { expect, it } from 'vitest';
-import { playLine } from '#course/script/play.ts';
 import { DUAL_NODE } from '#course/start/presets.ts';
 import { simulationOf } from '#course/start/simulation.ts';
 import { succeededLine } from '#shell/typed-line.ts';
 import { operationsOf } from '#simulator/story/operations.ts';
+import { openShell } from '../../support/shell.ts';
 
 function dualNode() {
   const simulation = simulationOf(DUAL_NODE);
   return {
     simulation,
     click: (line: string) => simulation.apply({ kind: 'shell.request', host: 'PMX1', line }),
-    print: (host: string, text: string) =>
-      playLine(simulation, { kind: 'command', host, text }, { session: host }),
+    print: (host: string, text: string) => openShell(simulation).run(host, text).text,
   };
 }
 

@@ -5,15 +5,15 @@ import { playStep } from '#course/exercise/play.ts';
 import { runAtOnce } from '#course/script/run.ts';
 import { parseSolution } from '#course/script/script.ts';
 import { simulationOf } from '#course/start/simulation.ts';
-import { createShellEngine, typeLine } from '#course/three-architectures/start.ts';
 import { COLLECT_COMMAND } from '#my-cluster/collect-command.ts';
 import { COURSE_NAMES, valuesOf } from '#my-cluster/lab-check/names.ts';
 import { definitionOf } from '#shell/simulation.ts';
 import type { ShellWorld } from '#shell/types.ts';
-import { cloneWorld, Simulation } from '#simulator/kernel/simulation.ts';
+import { Simulation } from '#simulator/kernel/simulation.ts';
 import { DUAL_NODE_ID } from '#site/exercises/catalog.ts';
 import { compileSource } from '#site/exercises/files.ts';
 import { CATALOG } from '#site/exercises/index.ts';
+import { openShell } from '../../support/shell.ts';
 
 export const exercise = compileSource(CATALOG.find(({ id }) => id === DUAL_NODE_ID).source, 'en');
 const lab = bindExercise(exercise, {}, valuesOf(COURSE_NAMES));
@@ -58,12 +58,5 @@ export function collect(world: ShellWorld, node = 'PMX1'): string {
 }
 
 function runCollectCommand(world: ShellWorld, node: string): string {
-  const engine = createShellEngine(cloneWorld(world, ['events', 'output']));
-  typeLine(engine, node, COLLECT_COMMAND);
-  engine.runUntil(world.kernel.nowMs + 60_000);
-  return engine.world.output
-    .slice(world.output.length)
-    .filter(({ stream }) => stream === 'stdout' || stream === 'stderr')
-    .map(({ text }) => text)
-    .join('');
+  return openShell(world).type(node, COLLECT_COMMAND, 60_000).text;
 }

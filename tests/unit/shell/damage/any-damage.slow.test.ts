@@ -11,21 +11,21 @@ import { Simulation } from '#simulator/kernel/simulation.ts';
 import { clusterView } from '#widgets/workbench/picture/model/cluster.ts';
 import { clusterViewTexts } from '#widgets/workbench/web-interface/texts.ts';
 import { interfaceModelOf, panelOf } from '#widgets/workbench/web-interface/view-model.ts';
-import { play, REPLICATED_VM } from './play.ts';
+import { openShell } from '../../support/shell.ts';
 import { CREATE_CONTAINER, pveCommands } from './pve-commands.ts';
+import { REPLICATED_VM } from './scripts.ts';
 
 const ROUNDS = Number(process.env.DAMAGE_ROUNDS ?? 6);
 const TIMEOUT_MS = 10_000;
 
-const healthy = play(
-  'pair-qdevice',
+const healthy = openShell('pair-qdevice').play(
   REPLICATED_VM,
   CREATE_CONTAINER,
   `PMX1# ha-manager add vm:100; ha-manager rules add node-affinity sample --resources vm:100 --nodes PMX1
   PMX1# pct snapshot 101 sample; sleep 60; qm status 100; pct status 101
   => running
   => stopped`,
-);
+).simulation;
 
 const { os, pmxcfs } = healthy.world;
 const files = [
@@ -81,22 +81,16 @@ function renderViews({ world }: Simulation<ShellWorld>): void {
   for (const { id } of picture.items) for (const page of open(id).menu) open(id, page.id);
 }
 
-function isBusy({ world }: Simulation<ShellWorld>): boolean {
-  return world.shell.sessions.PMX1?.mode === 'busy';
-}
-
 test.each(rounds.map((lines, round) => ({ lines, round })))('round $round', ({ lines }) => {
-  const damaged = play(copyOf(healthy), ...lines.map((line) => `PMX1# ${line}`));
-  if (damaged.world.os.PMX1?.boot !== 'up') play(damaged, '@ advance 3m');
+  const damaged = openShell(copyOf(healthy)).play(...lines.map((line) => `PMX1# ${line}`)).simulation;
+  if (damaged.world.os.PMX1?.boot !== 'up') openShell(damaged).play('@ advance 3m');
   ensureSession(damaged, 'PMX1');
   expect(damaged.world.shell.sessions.PMX1?.mode).toBe('prompt');
   const failures: unknown[] = [];
   let run = copyOf(damaged);
   for (const text of pveCommands) {
     const from = run.world.events.length;
-    const untilMs = run.nowMs + TIMEOUT_MS;
-    run.apply({ kind: 'shell.line', session: 'PMX1', text });
-    while (isBusy(run) && run.nowMs < untilMs) run.advanceToNextTimer(untilMs - run.nowMs);
+    openShell(run).run('PMX1', text, TIMEOUT_MS);
     const events = run.world.events.slice(from);
     failures.push(
       ...events.flatMap(({ type, data }) => (type === 'shell.program-failed' ? [{ text, data }] : [])),
@@ -111,5 +105,8 @@ test.each(rounds.map((lines, round) => ({ lines, round })))('round $round', ({ l
   expect(failures, lines.join('\n')).toEqual([]);
   renderViews(damaged);
   // The daemons must also keep running with the damage, and start with it after a reboot.
-  renderViews(play(damaged, '@ advance 2m', '@ fault reset PMX1', '@ advance 4m', 'PMX1# journalctl -n 1'));
+  renderViews(
+    openShell(damaged).play('@ advance 2m', '@ fault reset PMX1', '@ advance 4m', 'PMX1# journalctl -n 1')
+      .simulation,
+  );
 });

@@ -1,14 +1,14 @@
 /** Steps that Proxmox VE takes by itself, and what is left when one is cut short. */
 import { describe, it } from 'vitest';
-import { JOIN, play } from './play.ts';
+import { openShell } from '../../support/shell.ts';
+import { JOIN } from './scripts.ts';
 
 const VM = `PMX1# zpool create tank mirror nvme0n1 nvme1n1; pvesm add zfspool vmdata --pool tank
   PMX1# qm create 100 --scsi0 vmdata:32`;
 
 describe('the pool of a ZFS storage', () => {
   it('is imported again by pvestatd, outside the cache file, and after a boot', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       VM,
       `PMX1# zpool export tank; zpool list
       => no pools available
@@ -28,12 +28,11 @@ describe('the pool of a ZFS storage', () => {
     ['pvesm list vmdata', 'vm-100-disk-0'],
     ['qm start 100; qm status 100', 'running'],
   ])('is imported at once by `%s`', (line, expected) => {
-    play('pair', VM, `PMX1# zpool export tank; ${line}\n=> ${expected}`);
+    openShell('pair').play(VM, `PMX1# zpool export tank; ${line}\n=> ${expected}`);
   });
 
   it('stays exported while the storage is disabled or pvestatd is stopped', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       VM,
       `PMX1# pvesm set vmdata --disable 1; zpool export tank; sleep 30; pvesm status; zpool list
       => no pools available
@@ -49,8 +48,7 @@ describe('a backup that is ended by a signal', () => {
   const BACKUP = 'PMX1# vzdump 100 > /dev/null &\n@ advance 1s';
 
   it.each(['kill -9 %1', 'pkill -9 -f UPID.*vzdump'])('keeps its lock after `%s`', (kill) => {
-    play(
-      'pair',
+    openShell('pair').play(
       VM,
       BACKUP,
       `PMX1# ${kill}
@@ -64,12 +62,11 @@ describe('a backup that is ended by a signal', () => {
   });
 
   it.each(['kill %1', 'pkill -f UPID.*vzdump'])('removes its lock after `%s`', (kill) => {
-    play('pair', VM, BACKUP, `PMX1# ${kill}; qm start 100; qm status 100\n=> running`);
+    openShell('pair').play(VM, BACKUP, `PMX1# ${kill}; qm start 100; qm status 100\n=> running`);
   });
 
   it('leaves the snapshot of a container to the next backup', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       VM,
       `PMX1# pct create 200 local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst --rootfs vmdata:4; pct start 200
       PMX1# vzdump 200 > /dev/null &
@@ -84,8 +81,7 @@ describe('a backup that is ended by a signal', () => {
 });
 
 it('refuses to start a VM whose storage no longer allows images', () => {
-  play(
-    'pair',
+  openShell('pair').play(
     VM,
     `PMX1# pvesm set vmdata --content rootdir; qm start 100
     => storage 'vmdata' does not support content-type 'images'
@@ -95,8 +91,7 @@ it('refuses to start a VM whose storage no longer allows images', () => {
 });
 
 it("mounts a container's volume at its start, or says why it cannot", () => {
-  play(
-    'pair',
+  openShell('pair').play(
     VM,
     `PMX1# pct create 200 local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst --rootfs vmdata:4
     PMX1# zfs unmount tank/subvol-200-disk-0; pct start 200; zfs get -Ho value mounted tank/subvol-200-disk-0
@@ -109,8 +104,7 @@ it("mounts a container's volume at its start, or says why it cannot", () => {
 
 it('names the hold or clone that keeps a snapshot of a VM', () => {
   const SNAPSHOT = 'tank/vm-100-disk-0@before';
-  play(
-    'pair',
+  openShell('pair').play(
     VM,
     `PMX1# qm snapshot 100 before; zfs clone ${SNAPSHOT} tank/copy; qm delsnapshot 100 before
     => snapshot has dependent clones
@@ -122,8 +116,7 @@ it('names the hold or clone that keeps a snapshot of a VM', () => {
 });
 
 it('records a join as a task', () => {
-  play(
-    'empty-pair',
+  openShell('empty-pair').play(
     'PMX1# pvecm create lab --link0 10.10.10.11 --link1 10.10.20.11',
     JOIN,
     `PMX2# yes
@@ -133,11 +126,8 @@ it('records a join as a task', () => {
 });
 
 it('says that Ceph does not notice an overwritten OSD', () => {
-  play(
-    'trio-ceph',
-    `PMX1# dd if=/dev/zero of=/dev/sda bs=1M count=1
+  openShell('trio-ceph').play(`PMX1# dd if=/dev/zero of=/dev/sda bs=1M count=1
     !> not simulated
     PMX1# dd if=/dev/zero of=/dev/nvme0n1 bs=1M count=1
-    => overwriting the OSD on nvme0n1: not simulated`,
-  );
+    => overwriting the OSD on nvme0n1: not simulated`);
 });

@@ -1,5 +1,6 @@
 import { test } from 'vitest';
-import { editCorosync, expectVotes, JOIN, play } from './play.ts';
+import { openShell } from '../../support/shell.ts';
+import { editCorosync, expectVotes, JOIN } from './scripts.ts';
 
 const totem = (line: string) => `s/^totem {/&\\n${line}/`;
 
@@ -27,9 +28,7 @@ test.each([
   [totem('crypto_hash: none'), 'crypto_cipher requires crypto_hash'],
   [totem('keyfile: \\/etc\\/hostname'), 'Could only read 40 bits of minimum 1024 bits'],
 ])('the test, a reload and a start all reject %s', (sed, error) => {
-  play(
-    'pair',
-    `
+  openShell('pair').play(`
     ${editCorosync(sed)}
     PMX1# corosync -t -c /etc/pve/corosync.conf.bak; corosync -t; echo status=$?
     => exiting normally
@@ -42,14 +41,11 @@ test.each([
     PMX1# corosync-quorumtool -s
     => Total votes:      2
     PMX1# systemctl restart corosync
-    => Job for corosync.service failed`,
-  );
+    => Job for corosync.service failed`);
 });
 
 test('the link with the highest priority carries the traffic', () => {
-  play(
-    'empty-pair',
-    `
+  openShell('empty-pair').play(`
     PMX1# pvecm create lab --link0 10.10.10.11,priority=5 --link1 10.10.20.11,priority=20
     ${JOIN}
     PMX2# yes
@@ -59,42 +55,32 @@ test('the link with the highest priority carries the traffic', () => {
     PMX1# journalctl -u corosync | grep 'best link' | tail -n 1
     => best link: 0 (pri: 30)
     PMX1# ifdown eno2; sleep 10; journalctl -u corosync -n 1
-    => best link: 1 (pri: 20)`,
-  );
+    => best link: 1 (pri: 20)`);
 });
 
 test('timeouts take effect on a reload', () => {
-  play(
-    'pair',
-    `
+  openShell('pair').play(`
     ${editCorosync(totem('token: 200\\nconsensus: 9000\\ntoken_warning: 50'))}
     @ fault power-off PMX2
     PMX1# sleep 20; journalctl -u corosync
     => Token has not been received in 100 ms
-    => token timed out (200ms), waiting 9000ms for consensus`,
-  );
+    => token timed out (200ms), waiting 9000ms for consensus`);
 });
 
 test('nodes with different ciphers cannot communicate', () => {
-  play(
-    'pair',
-    `
+  openShell('pair').play(`
     PMX2# sed -i '${totem('crypto_cipher: aes128')}' /etc/corosync/corosync.conf; systemctl restart corosync
-    ${expectVotes('PMX2', 1)}`,
-  );
+    ${expectVotes('PMX2', 1)}`);
 });
 
 test('a node that was only cut off catches up with a change', () => {
-  play(
-    'trio',
-    `
+  openShell('trio').play(`
     PMX3# ifdown eno2 eno3; sleep 20
     ${editCorosync(totem('token: 4000'))}
     PMX3# ifup eno2 eno3
     ${expectVotes('PMX3', 3)}
     PMX3# corosync-cmapctl -g runtime.config.totem.token
-    => = 4125`,
-  );
+    => = 4125`);
 });
 
 test.each([
@@ -104,14 +90,11 @@ test.each([
   'pvecm status',
   'journalctl -u corosync',
 ])('%s names a setting that is not simulated', (command) => {
-  play(
-    'pair',
-    `
+  openShell('pair').play(`
     PMX1# ${command}
     !> not simulated
     @ advance 20s
     ${editCorosync(totem('netmtu: 9000'))}
     PMX1# ${command}
-    => corosync.conf: totem.netmtu: 9000: not simulated yet`,
-  );
+    => corosync.conf: totem.netmtu: 9000: not simulated yet`);
 });

@@ -1,14 +1,14 @@
 /** What a daemon leaves behind when it ends. */
 import { expect, test } from 'vitest';
-import { editCorosync, expectVotes, play } from './play.ts';
+import { openShell } from '../../support/shell.ts';
+import { editCorosync, expectVotes } from './scripts.ts';
 
 const HA_GUEST = 'PMX1# qm create 100 --memory 512; ha-manager add vm:100\n@ advance 2m';
 
 test.each(['systemctl stop', 'systemctl restart', 'killall'])(
   '%s watchdog-mux resets a node with an HA guest after ten seconds',
   (command) => {
-    play(
-      'trio',
+    openShell('trio').play(
       HA_GUEST,
       `PMX1# ${command} watchdog-mux
       @ advance 8s
@@ -26,9 +26,7 @@ test.each(['systemctl stop', 'systemctl restart', 'killall'])(
 );
 
 test('without clients, watchdog-mux exits cleanly, and HA cannot become active until it runs again', () => {
-  const { world } = play(
-    'trio',
-    `PMX1# systemctl stop watchdog-mux; journalctl -u watchdog-mux
+  const { world } = openShell('trio').play(`PMX1# systemctl stop watchdog-mux; journalctl -u watchdog-mux
     => clean exit
     ${HA_GUEST}
     PMX1# journalctl -u pve-ha-lrm; qm status 100
@@ -39,8 +37,7 @@ test('without clients, watchdog-mux exits cleanly, and HA cannot become active u
     !> inactive
     @ advance 5m
     PMX1# ha-manager status
-    => started)`,
-  );
+    => started)`);
   expect(world.events.filter(({ type }) => type === 'ha.watchdog-abandoned')).toEqual([]);
 });
 
@@ -55,29 +52,24 @@ test.each([
   ],
   ['SIGTERM', 'PMX3# killall corosync'],
 ])('the unit of Corosync fails when it exits because of %s', (_, cause) => {
-  play(
-    'trio',
-    `${cause}
+  openShell('trio').play(`${cause}
     PMX3# journalctl -b -u corosync; systemctl status corosync
     => exiting normally
     => corosync.service: Control process exited, code=exited, status=1/FAILURE
     => failed (Result: exit-code)
     => status=0/SUCCESS
-    ${expectVotes('PMX1', 2)}`,
-  );
+    ${expectVotes('PMX1', 2)}`);
 });
 
 test('corosync-qdevice names the missing setting when no QDevice is configured', () => {
-  play(
+  openShell(
     'pair-qdevice',
-    `PMX1# pvecm qdevice remove; systemctl start corosync-qdevice; journalctl -u corosync-qdevice -n 5
-    => Can't read quorum.device.model cmap key.`,
-  );
+  ).play(`PMX1# pvecm qdevice remove; systemctl start corosync-qdevice; journalctl -u corosync-qdevice -n 5
+    => Can't read quorum.device.model cmap key.`);
 });
 
 test('ha-manager status warns about the missing status file of a removed node', () => {
-  play(
-    'trio',
+  openShell('trio').play(
     HA_GUEST,
     `@ fault power-off PMX2
     @ advance 5m

@@ -1,6 +1,6 @@
 /** A task fails at the step that fails on a real node, with its message, and cleans up. */
 import { test } from 'vitest';
-import { play } from './play.ts';
+import { openShell } from '../../support/shell.ts';
 
 const GUESTS = `PMX1# zpool create data sda; pvesm add zfspool thin --pool data --sparse 1
   PMX1# qm create 200 --scsi0 thin:32 --start
@@ -14,8 +14,7 @@ test.each([
   ['0', 'Disk quota exceeded'],
   ['zstd', 'Broken pipe'],
 ])('a VM backup with compression %s ends when its target is full', (compress, reason) => {
-  play(
-    'pair',
+  openShell('pair').play(
     GUESTS,
     SMALL,
     `PMX1# vzdump 200 --storage small --compress ${compress}
@@ -32,8 +31,7 @@ test.each([
 test.each(['snapshot', 'suspend', 'stop'])(
   'a container runs on after a %s backup that did not fit',
   (mode) => {
-    play(
-      'pair',
+    openShell('pair').play(
       GUESTS,
       SMALL,
       `PMX1# vzdump 300 --storage small --compress zstd --mode ${mode}
@@ -48,8 +46,7 @@ test.each(['snapshot', 'suspend', 'stop'])(
 );
 
 test('a full pool fails the snapshot of a container backup', () => {
-  play(
-    'pair',
+  openShell('pair').play(
     GUESTS,
     FILL,
     `PMX1# vzdump 300
@@ -59,8 +56,7 @@ test('a full pool fails the snapshot of a container backup', () => {
 });
 
 test('a failed clone or move leaves no disks', () => {
-  play(
-    'pair',
+  openShell('pair').play(
     GUESTS,
     `PMX1# zfs create -o quota=3G data/few; pvesm add zfspool few --pool data/few
     PMX1# qm create 201 --scsi0 thin:1 --scsi1 thin:8; qm clone 201 202 --storage few
@@ -75,8 +71,7 @@ test('a failed clone or move leaves no disks', () => {
 test.each(['qmrestore /var/lib/vz/dump/*.vma', 'qm clone 200'])(
   '%s ends when its target is full',
   (command) => {
-    play(
-      'pair',
+    openShell('pair').play(
       GUESTS,
       `PMX1# zfs create -o quota=1G data/few; pvesm add zfspool few --pool data/few --sparse 1
     PMX1# qm stop 200; vzdump 200
@@ -89,8 +84,7 @@ test.each(['qmrestore /var/lib/vz/dump/*.vma', 'qm clone 200'])(
 );
 
 test('a VM keeps its disk if it cannot become a template', () => {
-  play(
-    'pair',
+  openShell('pair').play(
     GUESTS,
     `@ fault power-off PMX2
     @ advance 1m
@@ -101,19 +95,15 @@ test('a VM keeps its disk if it cannot become a template', () => {
 });
 
 test('the cause of a failed start is in the task log, not in its status', () => {
-  play(
-    'pair',
-    `PMX1# qm create 200 --net0 virtio,bridge=vmbr9; qm start 200
+  openShell('pair').play(`PMX1# qm create 200 --net0 virtio,bridge=vmbr9; qm start 200
     => bridge 'vmbr9' does not exist
     PMX1# cat /var/log/pve/tasks/index
     => start failed: QEMU exited with code 1
-    !> vmbr9`,
-  );
+    !> vmbr9`);
 });
 
 test('the shell says that writes to a full data disk are not simulated', () => {
-  play(
-    'pair',
+  openShell('pair').play(
     GUESTS,
     `PMX1# qm create 201 --scsi0 local:8 --scsi1 thin:8 --start; sleep 120
     !> data disk`,
@@ -124,9 +114,6 @@ test('the shell says that writes to a full data disk are not simulated', () => {
 });
 
 test('a copy of the cluster database says what it lacks', () => {
-  play(
-    'pair',
-    `PMX1# cp -r /var/lib/pve-cluster /root/
-    => config.db: included on a real host`,
-  );
+  openShell('pair').play(`PMX1# cp -r /var/lib/pve-cluster /root/
+    => config.db: included on a real host`);
 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { simulationOf } from '#course/start/simulation.ts';
 import { journalOf } from '#simulator/journal.ts';
 import { NAS_START } from '../../simulator/storage/nas-start.ts';
-import { play } from './play.ts';
+import { openShell } from '../../support/shell.ts';
 
 const NO_POOL = 'PMX1# zpool create fast nvme0n1; pvesm add zfspool guests --pool fast';
 const RECENT = "@ advance 2m\nPMX2# journalctl -u pvestatd -p warning --since '-30s'";
@@ -16,12 +16,20 @@ describe('pvestatd', () => {
     'PMX2# systemctl stop pvestatd',
   ])('warns of a missing pool until %s', (repair) => {
     const warning = "=> could not activate storage 'guests'";
-    play('pair', NO_POOL, RECENT, warning, repair, RECENT, '=> No entries', 'PMX2# journalctl', warning);
+    openShell('pair').play(
+      NO_POOL,
+      RECENT,
+      warning,
+      repair,
+      RECENT,
+      '=> No entries',
+      'PMX2# journalctl',
+      warning,
+    );
   });
 
   it('warns of a missing mount', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       'PMX1# zpool create fast nvme0n1; pvesm add dir files --path /fast --is_mountpoint 1',
       RECENT,
       "=> unable to activate storage 'files'",
@@ -29,8 +37,7 @@ describe('pvestatd', () => {
   });
 
   it('warns while an NFS server is off', () => {
-    play(
-      simulationOf(NAS_START),
+    openShell(simulationOf(NAS_START)).play(
       '@ fault power-off filer',
       RECENT,
       "=> storage 'nas' is not online",
@@ -41,8 +48,7 @@ describe('pvestatd', () => {
   });
 
   it('warns while Ceph has no quorum', () => {
-    play(
-      'trio-ceph',
+    openShell('trio-ceph').play(
       '@ fault power-off PMX1\n@ fault power-off PMX3',
       RECENT,
       '=> got timeout',
@@ -53,23 +59,21 @@ describe('pvestatd', () => {
   });
 
   it('is silent about a pool that it can import', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       NO_POOL,
       'PMX1# zpool export fast\n@ advance 1m\nPMX1# journalctl -u pvestatd\n!> zfs error',
     );
   });
 
   it('is silent while its node is off, and warns again after the boot', () => {
-    const simulation = play('pair', NO_POOL, '@ advance 1m\n@ fault power-off PMX2');
+    const simulation = openShell('pair').play(NO_POOL, '@ advance 1m\n@ fault power-off PMX2');
     const before = journalOf(simulation.world, 'PMX2');
-    expect(journalOf(play(simulation, '@ advance 5m').world, 'PMX2')).toEqual(before);
-    play(simulation, '@ fault power-on PMX2\n@ advance 5m\nPMX2# journalctl -b -n 3\n=> could not activate');
+    expect(journalOf(simulation.play('@ advance 5m').world, 'PMX2')).toEqual(before);
+    simulation.play('@ fault power-on PMX2\n@ advance 5m\nPMX2# journalctl -b -n 3\n=> could not activate');
   });
 
   it('can be followed', () => {
-    const simulation = play(
-      'pair',
+    const simulation = openShell('pair').play(
       NO_POOL,
       'PMX2# journalctl -f -n 0 -g activate > /tmp/log &\n@ advance 65s',
     );
@@ -77,23 +81,21 @@ describe('pvestatd', () => {
   });
 
   it('logs the same however time is stepped', () => {
-    const journal = (steps: string) => journalOf(play('pair', NO_POOL, steps).world, 'PMX2');
+    const journal = (steps: string) => journalOf(openShell('pair').play(NO_POOL, steps).world, 'PMX2');
     expect(journal('@ advance 7s\n'.repeat(10))).toEqual(journal('@ advance 70s'));
   });
 
   it('keeps the journal bounded, with the lines of other units', () => {
-    const simulation = play('pair', NO_POOL, '@ advance 3h');
+    const simulation = openShell('pair').play(NO_POOL, '@ advance 3h');
     const before = journalOf(simulation.world, 'PMX2');
-    const after = journalOf(play(simulation, '@ advance 20h').world, 'PMX2');
+    const after = journalOf(simulation.play('@ advance 20h').world, 'PMX2');
     expect(after.map(({ unit }) => unit)).toEqual(before.map(({ unit }) => unit));
     expect(after.filter(({ text }) => text.includes('not shown'))).toHaveLength(1);
   });
 });
 
 it('vzdump fails for each guest without quorum, and says so in the journal', () => {
-  play(
-    'pair',
-    `PMX1# qm create 300; qm create 301
+  openShell('pair').play(`PMX1# qm create 300; qm create 301
     @ fault power-off PMX2
     @ advance 1m
     PMX1# vzdump --all
@@ -101,6 +103,5 @@ it('vzdump fails for each guest without quorum, and says so in the journal', () 
     PMX1# journalctl -t vzdump -p err
     => ERROR: Backup of VM 300 failed - unable to open file
     => ERROR: Backup of VM 301 failed - unable to open file
-    => job errors`,
-  );
+    => job errors`);
 });

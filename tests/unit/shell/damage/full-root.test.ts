@@ -1,14 +1,14 @@
 /** A full root file system leaves pmxcfs refusing changes until it restarts. */
 import { expect, test } from 'vitest';
-import { play, REPLICATED_VM } from './play.ts';
+import { openShell } from '../../support/shell.ts';
+import { REPLICATED_VM } from './scripts.ts';
 
 const FILL = 'PMX1# dd if=/dev/zero of=/var/lib/vz/dump/big bs=1G';
 const FREE = 'PMX1# rm /var/lib/vz/dump/big';
 const RESTART = 'PMX1# systemctl restart pve-cluster\n@ advance 10s';
 
 test('a node in a cluster refuses changes and misses those of others until pve-cluster restarts', () => {
-  play(
-    'pair-qdevice',
+  openShell('pair-qdevice').play(
     REPLICATED_VM,
     `PMX1# qm snapshot 100 old
     ${FILL}
@@ -35,13 +35,11 @@ test('a node in a cluster refuses changes and misses those of others until pve-c
 });
 
 test('a standalone node keeps answering with an I/O error', () => {
-  play('empty-pair', FILL, '@ advance 10s', FREE, 'PMX1# touch /etc/pve/x\n=> Input/output error');
+  openShell('empty-pair').play(FILL, '@ advance 10s', FREE, 'PMX1# touch /etc/pve/x\n=> Input/output error');
 });
 
 test('a full root pool has the same effect, and a restart helps only once there is space', () => {
-  play(
-    'pair-zfs-root',
-    `@ fill-pool PMX1 rpool
+  openShell('pair-zfs-root').play(`@ fill-pool PMX1 rpool
     @ advance 20s
     ${RESTART}
     PMX1# rm /rpool/runaway.log; zpool sync
@@ -49,20 +47,17 @@ test('a full root pool has the same effect, and a restart helps only once there 
     => Device or resource busy
     ${RESTART}
     PMX1# touch /etc/pve/x; echo exit $?
-    => exit 0`,
-  );
+    => exit 0`);
 });
 
 test('space that is freed before any write does no damage', () => {
-  play(
-    'pair',
+  openShell('pair').play(
     `${FILL}; rm /var/lib/vz/dump/big\n@ advance 1m\nPMX1# touch /etc/pve/x; echo exit $?\n=> exit 0`,
   );
 });
 
 test('HA cannot renew its lock, so the watchdog resets the node', () => {
-  const { world } = play(
-    'pair-qdevice',
+  const { world } = openShell('pair-qdevice').play(
     REPLICATED_VM,
     `PMX1# ha-manager add 100
     @ advance 2m

@@ -4,7 +4,7 @@ import { answersOn } from '#course/start/readiness.ts';
 import { simulationOf } from '#course/start/simulation.ts';
 import { downtimes, isAnswering } from '#simulator/guests/heartbeat.ts';
 import { obstacleOf } from '#simulator/story/outages.ts';
-import { play } from './play.ts';
+import { openShell } from '../../support/shell.ts';
 
 const POOLS = `PMX1# zpool create data sda; zfs create data/guests
   PMX2# zpool create data sda; zfs create data/guests
@@ -24,7 +24,7 @@ const container = (disk = 'thin:1'): string =>
 const status = (wanted: string, host = 'PMX1'): string => `${host}# qm status 200\n=> status: ${wanted}`;
 const leave = (mib: number): string =>
   `PMX1# zfs set quota=$(($(zfs get -Hpo value used data/guests) + ${mib * 2 ** 20})) data/guests`;
-const start = (...scripts: string[]): ReturnType<typeof play> => play('pair-qdevice', POOLS, ...scripts);
+const start = (...scripts: string[]) => openShell('pair-qdevice').play(POOLS, ...scripts).simulation;
 
 describe('a VM', () => {
   test('shows io-error wherever QEMU is asked', () => {
@@ -110,7 +110,7 @@ describe('a VM', () => {
   test('is skipped by the freeze in the older wording before Proxmox VE 9.2', () => {
     const older = simulationOf({ cluster: 'pair-qdevice', release: '8.4' });
     const skipped = "=> skipping guest-agent 'fs-freeze', agent configured but not running?";
-    play(older, POOLS, vm(), FILL, FREE, BACKUP, skipped);
+    openShell(older).play(POOLS, vm(), FILL, FREE, BACKUP, skipped);
   });
 
   test('can be neither snapshotted nor replicated', () => {
@@ -136,8 +136,7 @@ describe('a VM', () => {
   test('halts when its NFS server is full', () => {
     const run = start();
     Object.assign(run.world.hardware.hosts.PMX2 ?? {}, { exports: ['/srv'] });
-    play(
-      run,
+    openShell(run).play(
       `PMX1# printf '\\nnfs: nas\\n export /srv\\n path /mnt/pve/nas\\n server 192.0.2.12\\n content images\\n' >> /etc/pve/storage.cfg`,
       vm('nas:4'),
       status('running'),
@@ -166,19 +165,16 @@ describe('a container', () => {
       'PMX1# pct exec 300 -- touch /root/new\n=> No space left',
     );
     expect(isAnswering(run.world.guests, '300')).toBe(false);
-    expect(isAnswering(play(run, FREE).world.guests, '300')).toBe(true);
+    expect(isAnswering(openShell(run).play(FREE).world.guests, '300')).toBe(true);
   });
 
   test.each(['thin:1', 'local:1'])('shuts down but does not start when its own disk %s is full', (disk) => {
     const run = start(container(disk), WRITE_INSIDE);
     expect(isAnswering(run.world.guests, '300')).toBe(false);
-    play(
-      run,
-      `PMX1# pct shutdown 300; pct start 300
+    openShell(run).play(`PMX1# pct shutdown 300; pct start 300
       => Failed to run lxc.hook.pre-start
       PMX1# pct resize 300 rootfs +1G; pct start 300; pct status 300
-      => status: running`,
-    );
+      => status: running`);
   });
 
   test('starts neither at boot nor through HA', () => {
@@ -199,7 +195,7 @@ describe('a container', () => {
   });
 
   test('waits while Ceph is full', () => {
-    const run = play('trio-ceph', container('vm_nvme:2000'), WRITE_INSIDE);
+    const run = openShell('trio-ceph').play(container('vm_nvme:2000'), WRITE_INSIDE);
     expect(run.world.guests.running.PMX1?.['300']?.outOfSpace).toBe('waits');
   });
 });

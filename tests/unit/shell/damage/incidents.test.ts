@@ -1,11 +1,10 @@
 /** Frequent cluster incidents: each is produced, recognised and fixed. */
 import { test } from 'vitest';
-import { editCorosync, expectVotes, JOIN, play, REPLICATED_VM } from './play.ts';
+import { openShell } from '../../support/shell.ts';
+import { editCorosync, expectVotes, JOIN, REPLICATED_VM } from './scripts.ts';
 
 test('no quorum because one of two nodes is down', () => {
-  play(
-    'pair',
-    `
+  openShell('pair').play(`
     @ fault power-off PMX2
     @ advance 30s
     PMX1# qm create 100
@@ -14,14 +13,11 @@ test('no quorum because one of two nodes is down', () => {
     => status: stopped
     @ fault power-on PMX2
     @ advance 3m
-    ${expectVotes('PMX2', 2)}`,
-  );
+    ${expectVotes('PMX2', 2)}`);
 });
 
 test('a guest without HA is stuck on a dead node', () => {
-  play(
-    'pair-qdevice',
-    `
+  openShell('pair-qdevice').play(`
     ${REPLICATED_VM}
     @ fault power-off PMX1
     @ advance 1m
@@ -29,14 +25,11 @@ test('a guest without HA is stuck on a dead node', () => {
     => does not exist
     PMX2# mv /etc/pve/nodes/PMX1/qemu-server/100.conf /etc/pve/nodes/PMX2/qemu-server/
     PMX2# qm start 100; qm status 100
-    => status: running`,
-  );
+    => status: running`);
 });
 
 test('the QDevice setup lacks the root login, then one package after the other', () => {
-  play(
-    'pair',
-    `
+  openShell('pair').play(`
     zeuge# sed -i '/^PermitRootLogin/d' /etc/ssh/sshd_config; systemctl reload ssh
     PMX1# pvecm qdevice setup 192.0.2.20
     PMX1# yes
@@ -61,29 +54,23 @@ test('the QDevice setup lacks the root login, then one package after the other',
     PMX1# pvecm qdevice setup 192.0.2.20
     => set force to delete!
     PMX1# pvecm qdevice setup 192.0.2.20 --force
-    ${expectVotes('PMX2', 3)}`,
-  );
+    ${expectVotes('PMX2', 3)}`);
 });
 
 test('the QDevice has no vote because qnetd is stopped', () => {
-  play(
-    'pair-qdevice',
-    `
+  openShell('pair-qdevice').play(`
     zeuge# systemctl stop corosync-qnetd
     ${expectVotes('PMX1', 2)}
     => A,NV,NMW
     zeuge# systemctl start corosync-qnetd
-    ${expectVotes('PMX1', 3)}`,
-  );
+    ${expectVotes('PMX1', 3)}`);
 });
 
 test.each([
   ['PMX1# rm -r /etc/corosync/qdevice', "Can't init nss"],
   ['zeuge# apt purge -y corosync-qnetd; apt install -y corosync-qnetd', 'Disconnecting from server'],
 ])('the QDevice has no vote after %s', (damage, error) => {
-  play(
-    'pair-qdevice',
-    `
+  openShell('pair-qdevice').play(`
     ${damage}
     ${expectVotes('PMX1', damage.startsWith('PMX1') ? 3 : 2)}
     PMX1# systemctl restart corosync-qdevice
@@ -93,16 +80,13 @@ test.each([
     PMX1# pvecm qdevice remove; pvecm qdevice setup 192.0.2.20
     PMX1# yes
     PMX1# proxmox
-    ${expectVotes('PMX1', 3)}`,
-  );
+    ${expectVotes('PMX1', 3)}`);
 });
 
 test.each(['corosync', 'pve-cluster'])(
   'a node with an HA guest fences itself without %s, unless HA was stopped first',
   (unit) => {
-    play(
-      'trio',
-      `
+    openShell('trio').play(`
     PMX1# qm create 100; ha-manager add vm:100
     @ advance 1m
     PMX1# systemctl stop pve-ha-lrm; systemctl stop pve-ha-crm; systemctl stop ${unit}
@@ -116,15 +100,12 @@ test.each(['corosync', 'pve-cluster'])(
     @ advance 5m
     PMX1# journalctl -b -1 -u watchdog-mux
     => watchdog expired
-    ${expectVotes('PMX1', 3)}`,
-    );
+    ${expectVotes('PMX1', 3)}`);
   },
 );
 
 test('corosync exits on a node that missed a change', () => {
-  play(
-    'trio',
-    `
+  openShell('trio').play(`
     @ fault power-off PMX3
     @ advance 30s
     ${editCorosync('s/token_coefficient: 125/token_coefficient: 200/')}
@@ -134,14 +115,11 @@ test('corosync exits on a node that missed a change', () => {
     => Received config version (10) is different than my config version (3)! Exiting
     PMX3# scp PMX1:/etc/corosync/corosync.conf /etc/corosync/; systemctl restart corosync
     ${expectVotes('PMX3', 3)}
-    => Config Version:   10`,
-  );
+    => Config Version:   10`);
 });
 
 test('a node is alone after all its addresses have changed', () => {
-  play(
-    'trio',
-    `
+  openShell('trio').play(`
     PMX3# sed -i 's,13/24,23/24,' /etc/network/interfaces; ifreload -a
     ${expectVotes('PMX3', 1)}
     ${editCorosync('s/0.13$/0.23/')}
@@ -157,16 +135,13 @@ test('a node is alone after all its addresses have changed', () => {
     PMX3# systemctl restart pve-cluster
     PMX1# qm migrate 100 PMX3
     => (192.0.2.23)
-    => migration finished successfully`,
-  );
+    => migration finished successfully`);
 });
 
 test.each(['s/^192.0.2.12/127.0.1.1/', '/PMX2/d'])(
   '/etc/pve is empty after the edit %s of /etc/hosts',
   (sed) => {
-    play(
-      'pair',
-      `
+    openShell('pair').play(`
     PMX2# cp /etc/hosts hosts; sed -i '${sed}' /etc/hosts; reboot
     @ advance 4m
     PMX2# qm list
@@ -180,15 +155,12 @@ test.each(['s/^192.0.2.12/127.0.1.1/', '/PMX2/d'])(
     PMX2# journalctl -b -u pve-cluster
     => fuse: mountpoint is not empty
     PMX2# rm /etc/pve/storage.cfg; systemctl start pve-cluster
-    ${expectVotes('PMX2', 2)}`,
-    );
+    ${expectVotes('PMX2', 2)}`);
   },
 );
 
 test('a removed node lingers and cannot rejoin until it is separated', () => {
-  play(
-    'trio',
-    `
+  openShell('trio').play(`
     PMX1# qm create 100
     @ fault power-off PMX2
     @ advance 30s
@@ -207,14 +179,11 @@ test('a removed node lingers and cannot rejoin until it is separated', () => {
     ${JOIN}
     PMX2# yes
     PMX1# qm migrate 100 PMX2
-    => migration finished successfully`,
-  );
+    => migration finished successfully`);
 });
 
 test('a node with guests cannot join', () => {
-  play(
-    'empty-pair',
-    `
+  openShell('empty-pair').play(`
     PMX1# pvecm create lab --link0 10.10.10.11 --link1 10.10.20.11
     PMX2# qm create 100 --name web
     ${JOIN}
@@ -224,14 +193,11 @@ test('a node with guests cannot join', () => {
     PMX2# yes
     => successfully added node
     PMX2# qmrestore /var/lib/vz/dump/*.vma 100; qm list
-    => web`,
-  );
+    => web`);
 });
 
 test('replication and HA migration fail at SSH', () => {
-  play(
-    'pair-qdevice',
-    `
+  openShell('pair-qdevice').play(`
     ${REPLICATED_VM}
     PMX1# ha-manager add vm:100; echo > /etc/pve/priv/authorized_keys; sleep 60
     PMX1# pvesr run --id 100-0 --verbose
@@ -241,6 +207,5 @@ test('replication and HA migration fail at SSH', () => {
     PMX1# pvecm updatecerts; pvesr run --id 100-0; pvesr status
     => OK
     PMX1# ha-manager migrate vm:100 PMX2; sleep 110; ha-manager status
-    => vm:100 (PMX2, started)`,
-  );
+    => vm:100 (PMX2, started)`);
 });

@@ -1,6 +1,7 @@
 /** A migration network in which a node has no address. */
 import { test } from 'vitest';
-import { play, REPLICATED_VM } from './play.ts';
+import { openShell } from '../../support/shell.ts';
+import { REPLICATED_VM } from './scripts.ts';
 
 const NETWORK = 'PMX1# pvesh set /cluster/options --migration secure,network=10.10.20.0/24';
 const MISSING =
@@ -12,8 +13,7 @@ const RESTORE = "sed -i 's/address 10.10.30./address 10.10.20./' /etc/network/in
 test.each([`PMX2# ${RESTORE}`, 'PMX1# pvesh set /cluster/options --delete migration'])(
   'migration and replication fail while the target lacks the address, until %s',
   (cure) => {
-    play(
-      'pair',
+    openShell('pair').play(
       REPLICATED_VM,
       `${NETWORK}
       PMX2# ${REMOVE}
@@ -34,8 +34,7 @@ test.each([`PMX2# ${RESTORE}`, 'PMX1# pvesh set /cluster/options --delete migrat
 );
 
 test('the task of an HA move names the missing address', () => {
-  play(
-    'pair',
+  openShell('pair').play(
     REPLICATED_VM,
     `${NETWORK}; ha-manager add vm:100
     PMX2# ${REMOVE}
@@ -54,5 +53,7 @@ test.each([
   ['PMX2# systemctl stop ssh', FAILED],
   [`PMX1# ${REMOVE}`, "Can't connect to destination address using public key"],
 ])('after %s, the target is not blamed for a missing address', (damage, error) => {
-  play('pair', `${NETWORK}; qm create 100\n${damage}\nPMX1# qm migrate 100 PMX2\n=> ${error}\n!> ${MISSING}`);
+  openShell('pair').play(
+    `${NETWORK}; qm create 100\n${damage}\nPMX1# qm migrate 100 PMX2\n=> ${error}\n!> ${MISSING}`,
+  );
 });

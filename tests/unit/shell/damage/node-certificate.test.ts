@@ -1,7 +1,7 @@
 /** A node's certificate keeps the address and names for which it was issued. */
 import { test } from 'vitest';
 import { webFingerprint } from '#shell/programs/pvecm/certificate.ts';
-import { play } from './play.ts';
+import { openShell } from '../../support/shell.ts';
 
 const MOVED = `PMX1# sed -i 's/192.0.2.11/192.0.2.31/' /etc/network/interfaces /etc/hosts; ifreload -a
   PMX1# systemctl restart pve-cluster; pvecm create moved
@@ -13,8 +13,7 @@ const refused = (target: string) =>
   `${join(target)}\n=> 500 Can't connect to ${target}:8006 (hostname verification failed)`;
 
 test('a join by the new address fails until the certificate is renewed by force', () => {
-  play(
-    'empty-pair',
+  openShell('empty-pair').play(
     MOVED,
     `PMX1# pvecm updatecerts; pvenode cert info
     => "192.0.2.11"
@@ -28,14 +27,13 @@ test('a join by the new address fails until the certificate is renewed by force'
 });
 
 test('a join by the address of a Corosync link fails', () => {
-  play('empty-pair', `PMX1# pvecm create duo\n@ advance 30s\n${refused('10.10.10.11')}`);
+  openShell('empty-pair').play(`PMX1# pvecm create duo\n@ advance 30s\n${refused('10.10.10.11')}`);
 });
 
 test('a fingerprint replaces the name check, and stays the same so that saved runs replay', () => {
-  const simulation = play('empty-pair', MOVED);
+  const simulation = openShell('empty-pair').play(MOVED);
   const fingerprint = webFingerprint(simulation.world, 'PMX1');
-  play(
-    simulation,
+  simulation.play(
     `${RENEW}\nPMX2# pvecm add 10.10.10.11 --fingerprint ${fingerprint}\nPMX2# proxmox\n${JOINED}`,
   );
 });

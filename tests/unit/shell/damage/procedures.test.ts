@@ -1,13 +1,12 @@
 /** Procedures of the admin guide, command by command. */
 import { test } from 'vitest';
-import { editCorosync, expectVotes, JOIN, play } from './play.ts';
+import { openShell } from '../../support/shell.ts';
+import { editCorosync, expectVotes, JOIN } from './scripts.ts';
 
 test.each(['pair', 'pair-8.4', 'pair-7.3'])(
   'separate a node without reinstalling, then join it again (%s)',
   (scenario) => {
-    play(
-      scenario,
-      `
+    openShell(scenario).play(`
     PMX2# systemctl stop pve-cluster
     PMX2# systemctl stop corosync
     PMX2# pmxcfs -l
@@ -32,15 +31,12 @@ test.each(['pair', 'pair-8.4', 'pair-7.3'])(
     => successfully added node
     ${expectVotes('PMX1', 2)}
     PMX2# qm create 100; qm migrate 100 PMX1
-    => migration finished successfully`,
-    );
+    => migration finished successfully`);
   },
 );
 
 test('HA uses a node again that is removed and joins within the hour', () => {
-  play(
-    'trio',
-    `
+  openShell('trio').play(`
     PMX1# qm create 100 --memory 512
     PMX1# ha-manager add vm:100 --state started
     @ advance 1m
@@ -61,14 +57,11 @@ test('HA uses a node again that is removed and joins within the hour', () => {
     PMX1# ha-manager migrate vm:100 PMX2
     @ advance 2m
     PMX1# ha-manager status
-    => vm:100 (PMX2, started)`,
-  );
+    => vm:100 (PMX2, started)`);
 });
 
 test('only one pmxcfs runs at a time', () => {
-  play(
-    'pair',
-    `
+  openShell('pair').play(`
     PMX2# pmxcfs -l
     => unable to acquire pmxcfs lock
     PMX2# systemctl stop pve-cluster; pmxcfs -l; systemctl start pve-cluster; pgrep -a pmxcfs
@@ -76,14 +69,11 @@ test('only one pmxcfs runs at a time', () => {
     => pmxcfs -l
     PMX2# killall -9 pmxcfs; killall pmxcfs; systemctl start pve-cluster
     => pmxcfs: no process found
-    ${expectVotes('PMX2', 2)}`,
-  );
+    ${expectVotes('PMX2', 2)}`);
 });
 
 test('change the address of a link, restarting corosync node by node', () => {
-  play(
-    'trio',
-    `
+  openShell('trio').play(`
     PMX2# sed -i 's/10.10.10.12/10.10.10.22/' /etc/network/interfaces; ifreload -a
     ${editCorosync('s/10.10.10.12/10.10.10.22/')}
     PMX1# journalctl -b -u corosync -n 5
@@ -98,14 +88,11 @@ test('change the address of a link, restarting corosync node by node', () => {
     PMX3# systemctl restart corosync
     ${expectVotes('PMX3', 3)}
     PMX1# corosync-cfgtool -n
-    => ->10.10.10.22) enabled connected`,
-  );
+    => ->10.10.10.22) enabled connected`);
 });
 
 test('separate the cluster network after creation, then add a redundant link', () => {
-  play(
-    'empty-pair',
-    `
+  openShell('empty-pair').play(`
     PMX1# pvecm create lab
     PMX2# pvecm add 192.0.2.11
     PMX2# proxmox
@@ -119,19 +106,15 @@ test('separate the cluster network after creation, then add a redundant link', (
     PMX1# journalctl -b -u corosync
     => host: 2 link: 1 is up
     @ fault unplug PMX1 eno2
-    ${expectVotes('PMX1', 2)}`,
-  );
+    ${expectVotes('PMX1', 2)}`);
 });
 
 test('replace a link without a restart by removing it and adding it again', () => {
-  play(
-    'pair',
-    `
+  openShell('pair').play(`
     ${editCorosync('/ring1_addr/d')}
     ${editCorosync(String.raw`s/name: \(.*\)/&\nring1_addr: \1/; s/\nring1_addr: pve-cluster//`, 11)}
     @ fault unplug PMX1 eno2
     @ advance 20s
     PMX1# touch /etc/pve/probe && corosync-cfgtool -n
-    => (192.0.2.11->192.0.2.12) enabled connected`,
-  );
+    => (192.0.2.11->192.0.2.12) enabled connected`);
 });

@@ -1,6 +1,7 @@
 /** Damage to the QDevice's certificates, and a removal that fails halfway. */
 import { test } from 'vitest';
-import { expectVotes, play } from './play.ts';
+import { openShell } from '../../support/shell.ts';
+import { expectVotes } from './scripts.ts';
 
 const STORE = '/etc/corosync/qnetd/nssdb';
 const RESTART = 'zeuge# systemctl restart corosync-qnetd; systemctl status corosync-qnetd';
@@ -15,9 +16,7 @@ test.each([
   [`rm -rf ${STORE}`, DENIED],
   [`rm ${STORE}/*`, 'NSS error (-8174)'],
 ])('qnetd cannot read the database that the setup creates after %s', (damage, error) => {
-  play(
-    'pair-qdevice',
-    `zeuge# ${damage}
+  openShell('pair-qdevice').play(`zeuge# ${damage}
     PMX1# pvecm qdevice remove; pvecm qdevice setup 192.0.2.20
     PMX1# yes
     PMX1# proxmox
@@ -26,28 +25,22 @@ test.each([
     ${RESTART}
     => ${error}
     ${expectVotes('PMX1', 2)}
-    ${CURE}`,
-  );
+    ${CURE}`);
 });
 
 test('qnetd needs its permissions only when it starts', () => {
-  play(
-    'pair-qdevice',
-    `zeuge# stat -c '%U:%G %a' ${STORE}
+  openShell('pair-qdevice').play(`zeuge# stat -c '%U:%G %a' ${STORE}
     => root:coroqnetd 750
     zeuge# chmod 700 ${STORE}
     PMX1# systemctl restart corosync-qdevice
     ${expectVotes('PMX1', 3)}
     ${RESTART}
     => ${DENIED}
-    ${CURE}`,
-  );
+    ${CURE}`);
 });
 
 test('chown is harmless on a healthy host, and refuses what it does not simulate', () => {
-  play(
-    'pair-qdevice',
-    `${CURE}
+  openShell('pair-qdevice').play(`${CURE}
     zeuge# chown qnetd ${STORE}
     => chown: invalid user: 'qnetd'
     zeuge# chown root:qnetd ${STORE}
@@ -56,15 +49,12 @@ test('chown is harmless on a healthy host, and refuses what it does not simulate
     => cannot access '${STORE}/none': No such file or directory
     => root:root coroqnetd:coroqnetd
     PMX1# chown nobody /etc/hosts
-    => not simulated`,
-  );
+    => not simulated`);
 });
 
 test('a removal that cannot log in to a node leaves the daemons running without a vote', () => {
   const cleanUp = 'systemctl disable --now corosync-qdevice; rm -rf /etc/corosync/qdevice';
-  play(
-    'pair-qdevice',
-    `PMX2# systemctl stop ssh
+  openShell('pair-qdevice').play(`PMX2# systemctl stop ssh
     PMX1# pvecm qdevice remove
     => -- rm -rf /etc/corosync/qdevice' failed: exit code 255
     PMX1# pvecm qdevice remove
@@ -86,6 +76,5 @@ test('a removal that cannot log in to a node leaves the daemons running without 
     PMX1# systemctl restart corosync
     PMX2# systemctl restart corosync
     ${expectVotes('PMX1', 2)}
-    !> Qdevice`,
-  );
+    !> Qdevice`);
 });

@@ -1,5 +1,5 @@
 import { describe, it } from 'vitest';
-import { play } from './play.ts';
+import { openShell } from '../../support/shell.ts';
 
 describe('a file that is not simulated', () => {
   it.each([
@@ -10,7 +10,7 @@ describe('a file that is not simulated', () => {
     ["find /var -name '*.db' -path '*pve*' -exec rm {} +", 'config.db'],
     ['for f in /etc/vz*; do :; done', '/etc/vzdump.conf'],
   ])('is noted by %s', (line, name) => {
-    play('pair', `PMX1# ${line}\n=> ${name}: \n=> not simulated`);
+    openShell('pair').play(`PMX1# ${line}\n=> ${name}: \n=> not simulated`);
   });
 
   it.each([
@@ -20,6 +20,6 @@ describe('a file that is not simulated', () => {
     'find /var/lib -maxdepth 1 -name config.db -delete',
     'mkdir /tmp/a; mv /tmp/a /tmp/b; rm -r /tmp/b',
   ])('is out of reach of %s', (line) => {
-    play('pair', `PMX1# ${line}\n!> not simulated`);
+    openShell('pair').play(`PMX1# ${line}\n!> not simulated`);
   });
 });

@@ -1,5 +1,5 @@
 import { test } from 'vitest';
-import { play } from './play.ts';
+import { openShell } from '../../support/shell.ts';
 
 const PROBE =
   '/usr/bin/ssh -e none -o BatchMode=yes -o HostKeyAlias=PMX2 -o UserKnownHostsFile=/etc/pve/nodes/PMX2/ssh_known_hosts root@192.0.2.12 -- /bin/true';
@@ -31,9 +31,7 @@ test.each([
   [configure('ListenAddress 10.10.10.12'), REFUSED, configure('ListenAddress 192.0.2.12')],
   [configure('Prot 22'), REFUSED, configure('')],
 ])('%s stops ssh, the API proxy and migration alike', (damage, error, repair) => {
-  play(
-    'pair',
-    `
+  openShell('pair').play(`
     ${damage}
     PMX1# ${PROBE}
     => ${error}
@@ -45,26 +43,20 @@ test.each([
     ${repair}
     PMX1# ${PROBE}; echo status=$?; qm migrate 100 PMX2
     => status=0
-    => migration finished successfully`,
-  );
+    => migration finished successfully`);
 });
 
 test('a node without pve-cluster has no authorized keys, but accepts the password', () => {
-  play(
-    'pair',
-    `
+  openShell('pair').play(`
     PMX2# systemctl stop pve-cluster
     PMX1# scp /etc/hosts PMX2:
     => password:
     PMX1# proxmox
-    => 100%`,
-  );
+    => 100%`);
 });
 
 test('a changed host key is refused until the old one is removed', () => {
-  play(
-    'pair',
-    `
+  openShell('pair').play(`
     zeuge# ssh-keygen -q -N '' -f .ssh/id_ed25519; ssh-copy-id PMX1
     zeuge# yes
     zeuge# proxmox
@@ -75,14 +67,11 @@ test('a changed host key is refused until the old one is removed', () => {
     => Offending ED25519 key in /root/.ssh/known_hosts:1
     zeuge# ssh-keygen -R pmx1; ssh PMX1 hostname
     zeuge# yes
-    => PMX1`,
-  );
+    => PMX1`);
 });
 
 test('sshd_config takes effect on a reload, and says what is wrong or not simulated', () => {
-  play(
-    'pair',
-    `
+  openShell('pair').play(`
     PMX2# echo Port 2222 >> /etc/ssh/sshd_config; ss -tln
     !> :2222
     PMX2# echo MaxAuthTries 1 >> /etc/ssh/sshd_config; systemctl reload ssh; ss -tln; sshd -T
@@ -94,10 +83,9 @@ test('sshd_config takes effect on a reload, and says what is wrong or not simula
     => line 16: Bad configuration option: Prot
     PMX1# ssh PMX2 -p 2222 -o LogLevel=ERROR hostname
     => ssh -o loglevel: not simulated yet
-    => PMX2`,
-  );
+    => PMX2`);
 });
 
 test('removing the package ends the SSH server', () => {
-  play('pair', 'PMX2# apt remove -y openssh-server', `PMX1# ${PROBE}`, `=> ${REFUSED}`);
+  openShell('pair').play('PMX2# apt remove -y openssh-server', `PMX1# ${PROBE}`, `=> ${REFUSED}`);
 });

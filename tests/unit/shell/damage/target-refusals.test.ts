@@ -1,6 +1,6 @@
 /** A target's refusal is logged when it happens, above a last line that says only that a command failed. */
 import { describe, it } from 'vitest';
-import { play } from './play.ts';
+import { openShell } from '../../support/shell.ts';
 
 const SOURCE = `PMX1# zpool create fast nvme0n1; pvesm add zfspool guests --pool fast --sparse 1
   PMX1# qm create 300 --memory 512 --scsi0 guests:8 --net0 virtio,bridge=vmbr0 --start
@@ -15,8 +15,7 @@ const PROGRESS = 'M   fast/';
 
 describe('replication', () => {
   it('is refused at the first record if the origin is missing', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       BOTH,
       `PMX1# qm stop 300; qm template 300; qm clone 300 310; qm start 310
       @ advance 30m
@@ -33,8 +32,7 @@ describe('replication', () => {
   });
 
   it('sends until the target is full', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       BOTH,
       `PMX2# zfs set quota=700M fast
       PMX1# pvesr create-local-job 300-0 PMX2; pvesr run --id 300-0 --verbose
@@ -47,8 +45,7 @@ describe('replication', () => {
   });
 
   it('sends everything if space is freed in time', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       BOTH,
       `PMX2# zfs set quota=700M fast
       PMX1# pvesr create-local-job 300-0 PMX2 --rate 100; pvesr run --id 300-0 &
@@ -62,8 +59,7 @@ describe('replication', () => {
   });
 
   it('leaves a volume of the same name alone', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       BOTH,
       `PMX2# zfs create -V 1G fast/vm-300-disk-0
       PMX1# pvesr create-local-job 300-0 PMX2; pvesr run --id 300-0 --verbose
@@ -80,8 +76,7 @@ describe('offline migration', () => {
     ['secure', " cannot open 'fast'", "failed - command 'set -o pipefail"],
     ['insecure', "[PMX2] cannot open 'fast'", 'failed - failed to run insecure migration: command'],
   ])('over a %s connection fails at once without the pool', (type, cause, error) => {
-    play(
-      'pair',
+    openShell('pair').play(
       SOURCE,
       `PMX1# qm stop 300; qm migrate 300 PMX2 --migration_type ${type}
       => ${cause}
@@ -92,8 +87,7 @@ describe('offline migration', () => {
   });
 
   it('names a disabled storage before it starts a task', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       BOTH,
       `PMX1# qm stop 300; pvesm set guests --disable 1; qm migrate 300 PMX2
       => storage 'guests' is disabled
@@ -103,8 +97,7 @@ describe('offline migration', () => {
   });
 
   it('reports a full directory in the words of dd', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       BOTH,
       `PMX1# pvesm add dir files --path /srv/files --content images; qm create 302 --scsi0 files:8 --start
       @ advance 5m
@@ -126,8 +119,7 @@ describe('live migration', () => {
     ],
     [NO_BRIDGE, 'start failed: QEMU exited with code 1'],
   ])('fails in the task on the target after %s', (damage, cause) => {
-    play(
-      'pair',
+    openShell('pair').play(
       BOTH,
       damage,
       LIVE,
@@ -141,8 +133,7 @@ describe('live migration', () => {
 
 describe('container migration', () => {
   it('ends with problems if the container does not start on the target', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       BOTH,
       CONTAINER,
       NO_BRIDGE,
@@ -155,8 +146,7 @@ describe('container migration', () => {
   });
 
   it('refuses --online inside the task, and leaves it to HA for a resource', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       BOTH,
       CONTAINER,
       `PMX1# pct migrate 301 PMX2 --online

@@ -1,10 +1,10 @@
 /** Typical troubleshooting commands either behave as on a real host or report that they are not simulated. */
 import { expect, test } from 'vitest';
-import { play, REPLICATED_VM } from './play.ts';
+import { openShell } from '../../support/shell.ts';
+import { REPLICATED_VM } from './scripts.ts';
 
 test('a running guest keeps its volume and its pool busy', () => {
-  play(
-    'pair',
+  openShell('pair').play(
     REPLICATED_VM,
     `
     PMX1# qm start 100; zfs destroy -r tank/vm-100-disk-0; zpool export -f tank; zpool destroy tank
@@ -19,22 +19,17 @@ test('a running guest keeps its volume and its pool busy', () => {
 });
 
 test('a node that has never had quorum since its boot can be rebooted', () => {
-  play(
-    'pair',
-    `
+  openShell('pair').play(`
     PMX2# sed -i 's/^192.0.2.12/127.0.1.1/' /etc/hosts; reboot
     @ advance 3m
     PMX2# reboot
     @ advance 3m
     PMX2# journalctl --list-boots
-    => -2 `,
-  );
+    => -2 `);
 });
 
 test('the kernel logs pulled disks and a suspended pool, and the guest resumes without losing data', () => {
-  const { world } = play(
-    'pair',
-    `
+  const { world } = openShell('pair').play(`
     PMX1# zpool create tank sda; pvesm add zfspool vmdata --pool tank; qm create 100 --scsi0 vmdata:8; qm start 100
     @ advance 61400ms
     @ fault pull-disk PMX1 sda
@@ -49,55 +44,43 @@ test('the kernel logs pulled disks and a suspended pool, and the guest resumes w
     @ fault power-on PMX1
     @ advance 3m
     PMX1# journalctl -b -1 -k
-    !> [sdb] Synchroniz`,
-  );
+    !> [sdb] Synchroniz`);
   expect(world.events.some(({ type }) => type === 'guests.went-on')).toBe(true);
   expect(world.guests.lostData).toEqual({});
 });
 
 test('an inactive storage names the reason why its pool does not import', () => {
-  play(
-    'pair',
-    `
+  openShell('pair').play(`
     PMX1# zpool create tank sda; pvesm add zfspool vmdata --pool tank; zgenhostid -f 0badcafe
     @ fault reset PMX1
     @ advance 3m
     PMX1# pvesm status
     => zfs error: The pool can be imported, use 'zpool import -f'
-    !> no such pool available`,
-  );
+    !> no such pool available`);
 });
 
 test('a VM needs enough processors and its ISO image', () => {
-  play(
-    'pair',
-    `
+  openShell('pair').play(`
     PMX1# qm create 100 --sockets 2 --cores 4 --cdrom local:iso/debian-13.1.0-amd64-netinst.iso; qm start 100
     => MAX 4 vcpus allowed per VM on this node
     PMX1# qm set 100 --sockets 1; rm /var/lib/vz/template/iso/*; qm start 100
     => volume 'local:iso/debian-13.1.0-amd64-netinst.iso' does not exist
     PMX1# qm set 100 --ide2 none,media=cdrom; qm start 100; qm status 100
-    => running`,
-  );
+    => running`);
 });
 
 test('the SSH server can be reinstalled, given a name server', () => {
-  play(
-    'pair',
-    `
+  openShell('pair').play(`
     PMX2# apt remove -y openssh-server
     PMX2# echo nameserver 10.9.9.9 > /etc/resolv.conf; apt install -y openssh-server
     => Temporary failure resolving
     PMX2# echo nameserver 192.0.2.1 > /etc/resolv.conf; apt install -y openssh-server
     PMX1# ssh PMX2 systemctl is-enabled ssh
-    => enabled`,
-  );
+    => enabled`);
 });
 
 test('arguments are checked and honoured', () => {
-  play(
-    'pair',
-    `
+  openShell('pair').play(`
     PMX1# pvecm mtunnel -migration_network 10.10.10.0/24 -get_migration_ip
     => ip: '10.10.10.11'
     PMX1# pvecm mtunnel -migration_network 10.9.9.0/24 -get_migration_ip
@@ -109,14 +92,11 @@ test('arguments are checked and honoured', () => {
     PMX1# ifdown -a eno2
     => mutually exclusive
     PMX1# proxmox-boot-tool status; echo code $?
-    => code 2`,
-  );
+    => code 2`);
 });
 
 test('proxmox-boot-tool inspects the partition and keeps its boot loader', () => {
-  play(
-    'pair-zfs-root',
-    `
+  openShell('pair-zfs-root').play(`
     PMX1# proxmox-boot-tool format /dev/sdc2
     => E: '/dev/sdc2' does not exist!
     !> not simulated
@@ -126,8 +106,7 @@ test('proxmox-boot-tool inspects the partition and keeps its boot loader', () =>
     => UUID="" SIZE="1073741824" FSTYPE="" PARTTYPE="c12a7328-f81f-11d2-ba4b-00a0c93ec93b" PKNAME="sdc" MOUNTPOINT=""
     PMX1# proxmox-boot-tool init /dev/sdc2 grub
     PMX1# proxmox-boot-tool init /dev/sdc2
-    => Installing grub x86_64 target (removable)..`,
-  );
+    => Installing grub x86_64 target (removable)..`);
 });
 
 test('real syntax, options, files and units are not reported as invalid', () => {
@@ -154,8 +133,7 @@ test('real syntax, options, files and units are not reported as invalid', () => 
     'corosync-qdevice-net-certutil -h',
     'pct create 200 /var/lib/vz/template/cache/*',
   ];
-  play(
-    'pair-qdevice',
+  openShell('pair-qdevice').play(
     'PMX1# qm create 100; qm start 100',
     ...lines.map((line) => `PMX1# ${line}\n=> not simulated`),
     `PMX1# systemctl status 101.scope; ls /proc/99999 /run/qemu-server/101.qmp /etc/ceph/ceph.conf
@@ -183,7 +161,10 @@ test('damage without an effect gets a note', () => {
     ['hostnamectl set-hostname other', 'new node name in /etc/pve'],
     ['dd if=/dev/zero of=big bs=1G', 'full root file system'],
   ];
-  play('pair', REPLICATED_VM, ...cases.map(([line, what]) => `PMX1# ${line}\n=> ${what}: not simulated`));
+  openShell('pair').play(
+    REPLICATED_VM,
+    ...cases.map(([line, what]) => `PMX1# ${line}\n=> ${what}: not simulated`),
+  );
 });
 
 test.each([
@@ -195,5 +176,5 @@ test.each([
     'too many files',
   ],
 ])('limit %#: the command stops with its cause', (line, cause) => {
-  play('pair', `PMX1# ${line}\n=> command stopped: ${cause}`);
+  openShell('pair').play(`PMX1# ${line}\n=> command stopped: ${cause}`);
 });

@@ -1,6 +1,6 @@
 /** What the tools print when ZFS cannot open a dataset, because it is missing or its pool is suspended. */
 import { describe, test } from 'vitest';
-import { play } from './play.ts';
+import { openShell } from '../../support/shell.ts';
 
 const TEMPLATE = 'local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst';
 const GUESTS = `
@@ -15,8 +15,7 @@ describe('a missing dataset', () => {
     `zfs error: cannot open 'fast/pve/subvol-301-disk-${disk}': dataset does not exist`;
 
   test('stops a container with the error of ZFS, for a mount point and first for the root disk', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       GUESTS,
       `
       PMX1# zfs destroy fast/pve/subvol-301-disk-1; pct start 301
@@ -35,8 +34,7 @@ describe('a missing dataset', () => {
   });
 
   test('is logged by HA when it recovers a container without a replica', () => {
-    play(
-      'pair-qdevice',
+    openShell('pair-qdevice').play(
       GUESTS,
       `
       PMX1# ha-manager add ct:301
@@ -50,8 +48,7 @@ describe('a missing dataset', () => {
   });
 
   test('makes a VM wait for its device instead', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       GUESTS,
       `
       PMX1# zfs destroy fast/pve/vm-300-disk-0; qm start 300
@@ -67,8 +64,7 @@ describe('a suspended pool', () => {
   const refused = (dataset = '') => `cannot open 'fast/pve${dataset}': pool I/O is currently suspended`;
 
   test('is an inactive storage until it is cleared', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       GUESTS,
       SUSPEND,
       `
@@ -93,8 +89,7 @@ describe('a suspended pool', () => {
   });
 
   test('is left out by zfs unless it is named', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       GUESTS,
       'PMX1# zpool create other sdb',
       SUSPEND,
@@ -128,12 +123,11 @@ describe('a suspended pool', () => {
     const lines = Object.entries(commands).map(
       ([command, dataset]) => `PMX1# ${command}\n=> zfs error: ${refused(dataset)}`,
     );
-    play('pair', GUESTS, SUSPEND, ...lines);
+    openShell('pair').play(GUESTS, SUSPEND, ...lines);
   });
 
   test('fails replication from it and to it', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       GUESTS,
       `
       PMX1# pvesr create-local-job 300-0 PMX2

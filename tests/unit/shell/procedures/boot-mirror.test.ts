@@ -1,6 +1,6 @@
 /** Admin guide, "ZFS on Linux": changing a failed bootable device. */
 import { describe, expect, it } from 'vitest';
-import { Console } from '../programs/system/console.ts';
+import { openShell, type Shell } from '../../support/shell.ts';
 
 const STEPS = {
   partition: 'sgdisk /dev/sda -R /dev/sdc && sgdisk -G /dev/sdc',
@@ -9,8 +9,8 @@ const STEPS = {
   init: 'proxmox-boot-tool init /dev/sdc2',
 };
 
-function afterRepair(lines: readonly string[]): Console {
-  const on = new Console('pair-zfs-root');
+function afterRepair(lines: readonly string[]): Shell {
+  const on = openShell('pair-zfs-root');
   on.fault({ kind: 'pull-disk', host: 'PMX1', disk: 'sdb' });
   on.advance(10_000);
   expect(on.run('PMX1', 'zpool list -Ho health rpool').text).toBe('DEGRADED\n');
@@ -19,7 +19,7 @@ function afterRepair(lines: readonly string[]): Console {
   return on;
 }
 
-function powerCycle(on: Console, change?: 'pull-disk' | 'plug-disk'): void {
+function powerCycle(on: Shell, change?: 'pull-disk' | 'plug-disk'): void {
   on.fault({ kind: 'power-off', host: 'PMX1' });
   if (change) on.fault({ kind: change, host: 'PMX1', disk: 'sda' });
   on.fault({ kind: 'power-on', host: 'PMX1' });
@@ -53,7 +53,7 @@ describe('replacing a disk of the boot mirror', () => {
   });
 
   it('cannot mount the boot partition of a disk that fails every read', () => {
-    const on = new Console('pair-zfs-root');
+    const on = openShell('pair-zfs-root');
     on.fault({ kind: 'disk-errors', host: 'PMX1', disk: 'sdb', readPercent: 100, writePercent: 100 });
     const { text } = on.run('PMX1', 'proxmox-boot-tool status');
     expect(text).toContain("can't read superblock on /dev/sdb2.");
@@ -79,7 +79,7 @@ describe('replacing a disk of the boot mirror', () => {
 
 describe('root on ZFS', () => {
   it('applies module parameters only after update-initramfs', () => {
-    const on = new Console('pair-zfs-root');
+    const on = openShell('pair-zfs-root');
     const limitAfter = (line: string) => {
       on.run('PMX1', line);
       powerCycle(on);

@@ -1,12 +1,11 @@
 /** Frequent incidents with guests, replication and disks: the symptom first, then the fix. */
 import { describe, it } from 'vitest';
-import { play } from '../damage/play.ts';
+import { openShell } from '../../support/shell.ts';
 import { FILL, MIGRATE, REPLICATE, START, SYNC, SYNC_SUCCEEDS, VM } from './setup.ts';
 
 describe('a refused migration', () => {
   it('works after ejecting the ISO, allowing local disks and replicating the snapshot', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       VM,
       `PMX1# qm set 100 --cdrom local:iso/debian-13.1.0-amd64-netinst.iso
       ${START}
@@ -25,8 +24,7 @@ describe('a refused migration', () => {
   });
 
   it('stops when the target runs out of space', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       VM,
       FILL,
       `PMX2# zfs set quota=300M tank
@@ -46,8 +44,7 @@ describe('a refused migration', () => {
 
 describe('failing replication', () => {
   it.each(['PMX1', 'PMX2'])('has no common base after deleting the snapshots on %s', (node) => {
-    play(
-      'pair',
+    openShell('pair').play(
       VM,
       REPLICATE,
       `${node}# zfs destroy tank/vm-100-disk-0@%
@@ -60,8 +57,7 @@ describe('failing replication', () => {
   });
 
   it('recovers when the target has space and its pool again', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       VM,
       REPLICATE,
       FILL,
@@ -84,8 +80,7 @@ describe('failing replication', () => {
 
 describe('an HA resource in error', () => {
   it('starts again once its configuration is back with its disks', () => {
-    play(
-      'pair-qdevice',
+    openShell('pair-qdevice').play(
       VM,
       `PMX1# ha-manager add vm:100
       @ advance 2m
@@ -109,8 +104,7 @@ describe('an HA resource in error', () => {
 
 describe('a stuck VM', () => {
   it('loses the lock of an interrupted backup at the next boot', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       VM,
       FILL,
       `PMX1# vzdump 100 &
@@ -130,8 +124,7 @@ describe('a stuck VM', () => {
   });
 
   it('cannot be stopped during a shutdown unless that is overruled', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       'PMX1# qm create 100 --acpi 0',
       START,
       `PMX1# qm shutdown 100 &
@@ -147,27 +140,22 @@ describe('a stuck VM', () => {
     "kill $(qm list | awk '$1 == 100 {print $NF}')",
     'pkill kvm',
   ])('ends with `%s`', (line) => {
-    play(
-      'pair',
-      `PMX1# qm create 100; qm start 100; ps aux
+    openShell('pair').play(`PMX1# qm create 100; qm start 100; ps aux
       => /usr/bin/kvm -id 100
       PMX1# ${line}; qm status 100; cat /run/qemu-server/100.pid
       => status: stopped
-      => No such file`,
-    );
+      => No such file`);
   });
 });
 
 describe('a degraded pool', () => {
   it('is healthy after finding, testing and replacing the disk', () => {
-    const simulation = play('pair', 'PMX1# zpool create tank mirror sda sdb');
+    const simulation = openShell('pair').play('PMX1# zpool create tank mirror sda sdb').simulation;
     simulation.apply({
       kind: 'hardware.fault',
       fault: { kind: 'disk-errors', host: 'PMX1', disk: 'sdb', readPercent: 100, writePercent: 100 },
     });
-    play(
-      simulation,
-      `PMX1# dd if=/dev/urandom of=/tank/data bs=1M count=64; zpool scrub -w tank
+    openShell(simulation).play(`PMX1# dd if=/dev/urandom of=/tank/data bs=1M count=64; zpool scrub -w tank
       @ advance 1m
       PMX1# zpool status; smartctl -i /dev/sdb
       => DEGRADED
@@ -182,7 +170,6 @@ describe('a degraded pool', () => {
       PMX1# smartctl -a /dev/sdb
       => Extended offline    Completed: read failure
       PMX1# zpool replace -w tank sdb sdc; zpool status -x
-      => all pools are healthy`,
-    );
+      => all pools are healthy`);
   });
 });

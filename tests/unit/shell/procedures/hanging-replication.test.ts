@@ -1,5 +1,5 @@
 import { test } from 'vitest';
-import { play } from '../damage/play.ts';
+import { openShell } from '../../support/shell.ts';
 
 const SSH = "'^/usr/bin/ssh .*HostKeyAlias=PMX2 '";
 const HANGING = `PMX1# zpool create tank nvme0n1
@@ -15,8 +15,7 @@ const HANGING = `PMX1# zpool create tank nvme0n1
   @ advance 5m`;
 
 test('a run whose target died keeps its ssh process, and its job stays in the list', () => {
-  play(
-    'pair-qdevice',
+  openShell('pair-qdevice').play(
     HANGING,
     `PMX1# pvesr status\n=> SYNCING
     PMX1# pgrep -af ${SSH}\n=> root@192.0.2.12 -- pvesm import vmdata:vm-100-disk-0 zfs -
@@ -29,8 +28,7 @@ test('a run whose target died keeps its ssh process, and its job stays in the li
 test.each([`pkill -f ${SSH}`, 'kill $(pgrep -x ssh)'])(
   '%s fails the run, so the job is removed',
   (command) => {
-    play(
-      'pair-qdevice',
+    openShell('pair-qdevice').play(
       HANGING,
       `PMX1# ${command}
     @ advance 2s

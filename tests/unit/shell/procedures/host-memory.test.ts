@@ -1,29 +1,25 @@
 import { describe, it } from 'vitest';
 import { startSimulation } from '#shell/simulation.ts';
 import { presets } from '#simulator/scenarios/presets.ts';
-import { play } from '../damage/play.ts';
+import { openShell } from '../../support/shell.ts';
 import { MIGRATE, START } from './setup.ts';
 
 const REFUSAL = "=> cannot set up guest memory 'pc.ram': Cannot allocate memory";
 
 describe('host memory', () => {
   it('must hold a starting VM, counting swap', () => {
-    play(
-      'pair',
-      `PMX1# qm create 100 --memory 131072; qm start 100; qm status 100
+    openShell('pair').play(`PMX1# qm create 100 --memory 131072; qm start 100; qm status 100
       ${REFUSAL}
       => status: stopped
       PMX1# qm set 100 --memory 20480; qm start 100; qm status 100
-      => status: running`,
-    );
-    play('pair-zfs-root', 'PMX1# qm create 100 --memory 20480; qm start 100', REFUSAL);
+      => status: running`);
+    openShell('pair-zfs-root').play('PMX1# qm create 100 --memory 20480; qm start 100', REFUSAL);
   });
 
   it('keeps a VM from migrating or failing over to a smaller node', () => {
     const spec = presets['pair-qdevice'];
     const hosts = spec.hosts.map((host) => (host.name === 'PMX1' ? { ...host, memoryBytes: 2 ** 36 } : host));
-    play(
-      startSimulation({ ...spec, hosts }),
+    openShell(startSimulation({ ...spec, hosts })).play(
       'PMX1# qm create 100 --memory 32768',
       START,
       MIGRATE,
@@ -42,9 +38,7 @@ describe('host memory', () => {
   });
 
   it('overflows into swap, and then the largest VM is killed', () => {
-    play(
-      'pair',
-      `PMX1# qm create 100 --memory 23000 --start; qm create 101 --memory 20000 --start
+    openShell('pair').play(`PMX1# qm create 100 --memory 23000 --start; qm create 101 --memory 20000 --start
       @ advance 1m
       PMX1# free -g | tr -s ' '
       => Swap: 7 2 5
@@ -52,7 +46,6 @@ describe('host memory', () => {
       @ advance 1m
       PMX1# dmesg; echo $(qm status 100; qm status 101; qm status 102)
       => Out of memory: Killed process
-      => status: stopped status: running status: running`,
-    );
+      => status: stopped status: running status: running`);
   });
 });

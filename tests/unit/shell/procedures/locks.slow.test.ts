@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { shellDefinition } from '#shell/simulation.ts';
 import { locksOf } from '#simulator/os/locks.ts';
+import { openShell } from '../../support/shell.ts';
 import { type InputStep, runUninterrupted, runWithCopies } from '../copied-world.ts';
-import { play } from '../damage/play.ts';
 import { FILL, STORAGE, VM } from './setup.ts';
 
 /** VM 100 has 2 GiB of data and the snapshot `one`. Container 101 has that snapshot too. */
@@ -189,7 +189,7 @@ const PAIRS: readonly (readonly [keyof typeof RUNNING, string, Outcome, string?]
 describe('a second operation', () => {
   it.each(PAIRS)('during a %s: %s → %s', (running, second, outcome, text = '') => {
     const timed = `start=$(date +%s); { ${second}; } >/tmp/second 2>&1; echo "$? $(($(date +%s) - start))" >/tmp/end`;
-    const { world } = play('pair', GUESTS, ...RUNNING[running], `PMX1# ${timed}\n@ advance 3m`);
+    const { world } = openShell('pair').play(GUESTS, ...RUNNING[running], `PMX1# ${timed}\n@ advance 3m`);
     const read = (path: string) => world.os.PMX1?.files[path]?.content ?? '';
     const [exitCode, seconds] = read('/tmp/end').split(' ').map(Number);
     const output = read('/tmp/second');
@@ -214,8 +214,7 @@ describe('the HA manager', () => {
     ['backup of a stopped HA VM', 'qm start 100', 'HA resource agent\nTASK OK', 'started'],
     ['replication of an HA VM', 'ha-manager migrate vm:100 PMX2', `TASK ERROR: ${MIGRATION_LOCK}`, 'started'],
   ] as const)('during a %s: %s', (running, second, log, state) => {
-    const { world } = play(
-      'pair',
+    const { world } = openShell('pair').play(
       GUESTS,
       ...RUNNING[running],
       `PMX1# ${second}\n@ advance 5m\nPMX1# ha-manager status\n=> vm:100 (PMX1, ${state})`,
@@ -225,8 +224,7 @@ describe('the HA manager', () => {
   });
 
   it('cannot stop a container during its backup, and `explain` names the cause and the way out', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       GUESTS,
       ...RUNNING['backup of an HA container'],
       `PMX1# pct stop 101
@@ -244,8 +242,7 @@ describe('the HA manager', () => {
   });
 
   it('holds the lock during a shutdown, and stops the guest after 60 seconds', () => {
-    const { world } = play(
-      'pair',
+    const { world } = openShell('pair').play(
       VM,
       `PMX1# qm set 100 --acpi 0\n${HA}
       PMX1# qm shutdown 100
@@ -264,8 +261,7 @@ describe('locks end with their operation', () => {
   const inShell = Object.entries(RUNNING).filter(([, scripts]) => scripts.join().includes('/tmp/first'));
 
   it.each(inShell)('when a %s is killed', (_, scripts) => {
-    const { world } = play(
-      'pair',
+    const { world } = openShell('pair').play(
       GUESTS,
       ...scripts,
       'PMX1# kill %1\n@ advance 2s\nPMX1# cat /etc/pve/qemu-server/* /etc/pve/lxc/*\n=> scsi0\n!> lock:',
@@ -274,17 +270,20 @@ describe('locks end with their operation', () => {
   });
 
   it.each(['disk move', 'replication', 'send'] as const)('when the node dies during a %s', (running) => {
-    const { world } = play('pair', GUESTS, ...RUNNING[running], '@ fault power-off PMX1\n@ advance 2s');
+    const { world } = openShell('pair').play(
+      GUESTS,
+      ...RUNNING[running],
+      '@ fault power-off PMX1\n@ advance 2s',
+    );
     expect([...locksOf(world, 'PMX1'), ...locksOf(world, 'PMX2')]).toEqual([]);
   });
 
   it("when a task's worker is killed", () => {
-    play('pair', GUESTS, MOVE, 'PMX1# pkill -f qmmove; qm set 100 --memory 512\n=> update VM 100');
+    openShell('pair').play(GUESTS, MOVE, 'PMX1# pkill -f qmmove; qm set 100 --memory 512\n=> update VM 100');
   });
 
   it('when the send of a replication run is killed', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       GUESTS,
       ...RUNNING.replication,
       "PMX1# pkill -f 'zfs send'\n@ advance 2s\nPMX1# pvesr status\n=> failed",
@@ -292,8 +291,7 @@ describe('locks end with their operation', () => {
   });
 
   it('except for the setting that a failed deletion leaves', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       GUESTS,
       ...RUNNING.send,
       `PMX1# qm delsnapshot 100 two; pkill -f 'zfs send'
@@ -316,8 +314,7 @@ describe('a long stream', () => {
     'zfs send tank@one >/dev/null',
     'zfs recv tank/copy </tank/stream',
   ])('takes its time: %s', (line) => {
-    play(
-      'pair',
+    openShell('pair').play(
       STORAGE,
       `PMX1# ${DATA}; zfs send tank@one >/tank/stream
       @ advance 30s`,
@@ -332,8 +329,7 @@ describe('a long stream', () => {
   });
 
   it.each(["pkill -f 'zfs send'", 'kill %1'])('can be resumed after %s', (kill) => {
-    play(
-      'pair',
+    openShell('pair').play(
       STORAGE,
       `PMX1# ${DATA}\n@ advance 15s`,
       `PMX1# zfs send tank@one | zfs recv -s tank/copy &
@@ -348,7 +344,7 @@ describe('a long stream', () => {
   });
 
   it('continues in a copy of the World', () => {
-    const { world: start } = play('pair', STORAGE, `PMX1# ${DATA}\n@ advance 15s`);
+    const { world: start } = openShell('pair').play(STORAGE, `PMX1# ${DATA}\n@ advance 15s`).simulation;
     const steps: InputStep[] = [
       { kind: 'shell.line', session: 'PMX1', text: 'zfs send -Rv tank@one | zfs recv tank/copy &' },
       { kind: 'advance', ms: 15_000 },

@@ -2,7 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { answeredSpans } from '#simulator/guests/client-reach.ts';
 import { tasksOf } from '#simulator/tasks/tasks.ts';
-import { expectVotes, play } from '../damage/play.ts';
+import { openShell } from '../../support/shell.ts';
+import { expectVotes } from '../damage/scripts.ts';
 import { REPLICATE, START, VM } from './setup.ts';
 
 const update = (node: string) => `${node}# apt update && apt dist-upgrade -y && echo updated
@@ -32,8 +33,7 @@ describe('rolling maintenance with reboots', () => {
       ['PMX1# pvesh set /cluster/options --ha shutdown_policy=migrate', update('PMX1'), update('PMX2')],
     ],
   ])('keeps the VM reachable with %s and brings it back', (_, steps) => {
-    const { world } = play(
-      'pair-qdevice',
+    const { world } = openShell('pair-qdevice').play(
       VM,
       START,
       REPLICATE,

@@ -1,5 +1,6 @@
 import { test } from 'vitest';
-import { expectVotes, play } from '../damage/play.ts';
+import { openShell } from '../../support/shell.ts';
+import { expectVotes } from '../damage/scripts.ts';
 
 const SET_VOTES = 'corosync-cmapctl -s quorum.device.votes u32';
 const STOP = 'systemctl stop corosync-qdevice';
@@ -16,12 +17,11 @@ const OVERRIDE = `${ALONE}
   ${QUORATE}`;
 
 test('a stopped QDevice service leaves no flag, but its vote is still expected', () => {
-  play('pair-qdevice', ALONE, 'PMX1# pvecm expected 1', BLOCKED, '!> Qdevice');
+  openShell('pair-qdevice').play(ALONE, 'PMX1# pvecm expected 1', BLOCKED, '!> Qdevice');
 });
 
 test('the override changes the running corosync and not its file', () => {
-  play(
-    'pair-qdevice',
+  openShell('pair-qdevice').play(
     OVERRIDE,
     'PMX1# corosync-cmapctl -g quorum.device.votes\n=> (u32) = 0',
     "PMX1# grep ' votes:' /etc/corosync/corosync.conf\n=> votes: 1",
@@ -31,17 +31,22 @@ test('the override changes the running corosync and not its file', () => {
 test.each(['corosync-cfgtool -R', 'systemctl restart corosync', 'pvecm delnode PMX2', `${SET_VOTES} 1`])(
   '%s ends the override on a node that is alone',
   (command) => {
-    play('pair-qdevice', OVERRIDE, `PMX1# ${command}`, '@ advance 30s', 'PMX1# pvecm expected 1', BLOCKED);
+    openShell('pair-qdevice').play(
+      OVERRIDE,
+      `PMX1# ${command}`,
+      '@ advance 30s',
+      'PMX1# pvecm expected 1',
+      BLOCKED,
+    );
   },
 );
 
 test('setting the same value again keeps the override', () => {
-  play('pair-qdevice', OVERRIDE, `PMX1# ${SET_VOTES} 0`, QUORATE);
+  openShell('pair-qdevice').play(OVERRIDE, `PMX1# ${SET_VOTES} 0`, QUORATE);
 });
 
 test('the QDevice votes again only after a reload', () => {
-  play(
-    'pair-qdevice',
+  openShell('pair-qdevice').play(
     OVERRIDE,
     '@ fault power-on zeuge\n@ fault power-on PMX2\n@ advance 3m',
     'PMX1# systemctl start corosync-qdevice',
@@ -52,8 +57,7 @@ test('the QDevice votes again only after a reload', () => {
 });
 
 test('each remaining node needs the setting', () => {
-  play(
-    '4-nodes-qdevice',
+  openShell('4-nodes-qdevice').play(
     `@ fault power-off PMX3\n${ALONE}\nPMX4# ${STOP}\nPMX1# ${SET_VOTES} 0`,
     'PMX1# pvecm expected 2\nPMX4# pvecm status\n=> Expected votes:   3',
     `PMX4# ${SET_VOTES} 0`,
@@ -64,6 +68,9 @@ test('each remaining node needs the setting', () => {
 test.each(['totem.token u32 5000', 'quorum.device.votes str 0', 'quorum.device.votes u32'])(
   'setting %s is not simulated',
   (words) => {
-    play('pair-qdevice', `PMX1# corosync-cmapctl -s ${words}\n=> not simulated`, expectVotes('PMX1', 3));
+    openShell('pair-qdevice').play(
+      `PMX1# corosync-cmapctl -s ${words}\n=> not simulated`,
+      expectVotes('PMX1', 3),
+    );
   },
 );

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { play } from '../damage/play.ts';
+import { openShell } from '../../support/shell.ts';
 import { FILL, MIGRATE, REPLICATE, START, STORAGE, SYNC, SYNC_SUCCEEDS, VM } from './setup.ts';
 
 const SET = 'PMX1# pvesh set /cluster/options';
 const TEMPLATE = 'local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst';
 
 function secondsFor(setup: readonly string[], line: string): number {
-  const simulation = play('pair', ...setup);
+  const simulation = openShell('pair').play(...setup).simulation;
   const startMs = simulation.nowMs;
-  play(simulation, `PMX1# ${line}\n@ advance 10m`);
+  openShell(simulation).play(`PMX1# ${line}\n@ advance 10m`);
   expect(simulation.world.shell.sessions.PMX1).toMatchObject({ mode: 'prompt', lastExit: 0 });
   const end = simulation.world.events.findLast(({ type }) => type === 'shell.command-ended');
   return ((end?.atMs ?? 0) - startMs) / 1000;
@@ -16,9 +16,7 @@ function secondsFor(setup: readonly string[], line: string): number {
 
 describe('datacenter.cfg', () => {
   it('is validated and written by pvesh', () => {
-    play(
-      'pair',
-      `${SET} --ha shutdown_policy=never
+    openShell('pair').play(`${SET} --ha shutdown_policy=never
       => ha.shutdown_policy: value 'never' does not have a value in the enumeration
       ${SET} --fencing hardware
       => not simulated
@@ -32,16 +30,14 @@ describe('datacenter.cfg', () => {
       @ fault power-off PMX2
       @ advance 30s
       ${SET} --delete ha
-      => no quorum`,
-    );
+      => no quorum`);
   });
 
   const THREE_GUESTS = `PMX1# for i in 100 101 102; do qm create $i --memory 8192; ha-manager add vm:$i; done
     @ advance 3m`;
 
   it('lets HA move running guests with ha-auto-rebalance', () => {
-    play(
-      'pair-qdevice',
+    openShell('pair-qdevice').play(
       THREE_GUESTS,
       `${SET} --crs ha=dynamic,ha-auto-rebalance=1
       @ advance 5m
@@ -51,8 +47,7 @@ describe('datacenter.cfg', () => {
   });
 
   it.each(['8.4', '7.3'])('has neither the dynamic scheduler nor ha-auto-rebalance in %s', (release) => {
-    play(
-      `pair-qdevice-${release}`,
+    openShell(`pair-qdevice-${release}`).play(
       THREE_GUESTS,
       `${SET} --crs ha=dynamic,ha-auto-rebalance=1
       => crs.ha: value 'dynamic' does not have a value in the enumeration 'basic, static'
@@ -67,21 +62,17 @@ describe('datacenter.cfg', () => {
   });
 
   it('says that a negative node affinity rule is not simulated', () => {
-    play(
-      'pair-qdevice',
-      `PMX1# qm create 100; ha-manager add vm:100
+    openShell('pair-qdevice').play(`PMX1# qm create 100; ha-manager add vm:100
       PMX1# ha-manager rules add node-affinity away --resources vm:100 --nodes PMX1 --affinity negative
       => --affinity for a node affinity rule: not simulated
       PMX1# pvesh create /cluster/ha/rules --type node-affinity --rule away --resources vm:100 --nodes PMX1 --affinity negative
       => --affinity for a node affinity rule: not simulated
       PMX1# ha-manager rules config
-      !> away`,
-    );
+      !> away`);
   });
 
   it.each(['replication', 'migration'])('sends replication over the network of `%s`', (key) => {
-    play(
-      'pair',
+    openShell('pair').play(
       VM,
       `${SET} --${key} insecure,network=10.10.10.0/24
       ${REPLICATE}
@@ -98,8 +89,7 @@ describe('datacenter.cfg', () => {
   });
 
   it('lets a migration fail with its network, before or during the copy', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       VM,
       FILL,
       `${SET} --migration secure,network=10.10.10.0/24
@@ -144,17 +134,14 @@ describe('bandwidth limits', () => {
     [10, 20480],
     [20, 10240],
   ])('use the lower of migrate_speed %i and bwlimit %i for memory', (speed, limit) => {
-    play(
-      'pair',
-      `PMX1# qm create 100 --migrate_speed ${speed} --migrate_downtime 2
+    openShell('pair').play(`PMX1# qm create 100 --migrate_speed ${speed} --migrate_downtime 2
       ${SET} --bwlimit migration=${limit}
       ${START}
       ${MIGRATE}
       => migration speed limit: 10.0 MiB/s
       => migration downtime limit: 2000 ms
       @ advance 10m
-      => migration finished successfully`,
-    );
+      => migration finished successfully`);
   });
 });
 
@@ -168,22 +155,18 @@ describe('a setting without a simulated effect', () => {
     ['echo options zfs zfs_txg_timeout=1 >> /etc/modprobe.d/zfs.conf', "zfs.conf: 'zfs_txg_timeout'"],
     ['df -i', '--inodes'],
   ])('is reported once: %s', (line, note) => {
-    play(
-      'pair',
-      `PMX1# qm create 100 --balloon 0 --cpu host
+    openShell('pair').play(`PMX1# qm create 100 --balloon 0 --cpu host
       !> not simulated
       PMX1# ${line}
       => ${note}: not simulated
       PMX2# qm list
-      !> not simulated`,
-    );
+      !> not simulated`);
   });
 });
 
 describe('guest options', () => {
   it('let pct destroy remove unreferenced disks', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       STORAGE,
       `PMX1# pct create 101 ${TEMPLATE} --bwlimit 0; pct config 101
       !> bwlimit
@@ -198,8 +181,7 @@ describe('guest options', () => {
     ['order=1,down=10', 'off'],
     ['order=1', 'shutting-down'],
   ])('limit how long a node waits for a VM with startup %s', (startup, boot) => {
-    const { world } = play(
-      'pair',
+    const { world } = openShell('pair').play(
       `PMX1# qm create 100 --acpi 0 --startup ${startup}`,
       START,
       'PMX1# poweroff\n@ advance 90s',
@@ -211,6 +193,6 @@ describe('guest options', () => {
     ['pair', 'mismatch'],
     ['pair-7.3', 'missmatch'],
   ])('refuse a wrong digest in the spelling of %s', (scenario, word) => {
-    play(scenario, `PMX1# qm create 100; qm set 100 --cores 2 --digest abc\n=> checksum ${word}`);
+    openShell(scenario).play(`PMX1# qm create 100; qm set 100 --cores 2 --digest abc\n=> checksum ${word}`);
   });
 });

@@ -1,10 +1,10 @@
 /** Tests the control commands of the Proxmox VE daemons, such as `pvestatd stop`. */
 import { describe, expect, it } from 'vitest';
-import { Console } from './system/console.ts';
+import { openShell } from '../../support/shell.ts';
 
 describe('daemons of Proxmox VE', () => {
   it('are stopped and started by their own commands as by systemd', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     expect(lab.run('PMX1', 'pvestatd stop; pvestatd status; systemctl is-active pvestatd').text).toBe(
       'stopped\ninactive\n',
     );
@@ -16,7 +16,7 @@ describe('daemons of Proxmox VE', () => {
   });
 
   it('the firewall is enabled as soon as cluster.fw enables it', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     expect(lab.run('PMX2', 'pve-firewall status').text).toBe('Status: disabled/running\n');
     lab.run(
       'PMX1',

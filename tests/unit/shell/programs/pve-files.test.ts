@@ -23,74 +23,84 @@ describe('samples of the command reference', () => {
   function replicated() {
     const cluster = referenceCluster({ nodes: 2 });
     for (const host of ['pve1', 'pve2']) {
-      cluster.shown('truncate -s 1G /root/disk; zpool create tank /root/disk', host);
+      cluster.run(host, 'truncate -s 1G /root/disk; zpool create tank /root/disk').text;
     }
-    cluster.shown('pvesm add zfspool tank --pool tank --sparse 1; qm create 100 --scsi0 tank:1');
-    cluster.shown("pvesr create-local-job 100-0 pve2 --schedule '*/1'");
+    cluster.run('pve1', 'pvesm add zfspool tank --pool tank --sparse 1; qm create 100 --scsi0 tank:1').text;
+    cluster.run('pve1', "pvesr create-local-job 100-0 pve2 --schedule '*/1'").text;
     return cluster;
   }
 
   it('the contents of /etc/pve', () => {
-    const { shown } = replicated();
+    const { run } = replicated();
     const [, ...lines] = TREE.split('\n').map((line) => line.trim());
-    const there = shown('ls -1AF /etc/pve').split('\n');
+    const there = run('pve1', 'ls -1AF /etc/pve').text.split('\n');
     for (const name of lines.filter((line) => !/[>{]/.test(line)).flatMap((line) => line.split(/ +/)))
       expect(there).toContain(name);
     const links = lines.find((line) => line.includes('->')) ?? '';
-    for (const link of links.split(/ {2,}/)) expect(shown('ls -l /etc/pve')).toContain(` ${link}\n`);
+    for (const link of links.split(/ {2,}/))
+      expect(run('pve1', 'ls -l /etc/pve').text).toContain(` ${link}\n`);
     // Since Proxmox VE 8.2, the directory also contains ssh_known_hosts.
-    const own = shown('ls -1 /etc/pve/nodes/pve1 | grep -v ssh_known_hosts').trim().replaceAll('\n', ',');
+    const own = run('pve1', 'ls -1 /etc/pve/nodes/pve1 | grep -v ssh_known_hosts')
+      .text.trim()
+      .replaceAll('\n', ',');
     expect(lines).toContain(`nodes/pve1/{${own}}`);
   });
 
   it('replication.cfg', () => {
-    expect(replicated().shown('cat /etc/pve/replication.cfg')).toBe(REPLICATION);
+    expect(replicated().run('pve1', 'cat /etc/pve/replication.cfg').text).toBe(REPLICATION);
   });
 });
 
 describe('files below /etc/pve', () => {
   it('are edited on one node and read on the others', () => {
-    const { shown } = referenceCluster({ nodes: 2 });
-    shown("sed -i 's/de/en-us/' /etc/pve/datacenter.cfg");
+    const { run } = referenceCluster({ nodes: 2 });
+    run('pve1', "sed -i 's/de/en-us/' /etc/pve/datacenter.cfg").text;
     const line = 'migration: secure,network=10.1.2.0/24\n';
-    expect(shown(`echo '${line.trim()}' | tee -a /etc/pve/datacenter.cfg`)).toBe(line);
-    expect(shown('cat /etc/pve/datacenter.cfg', 'pve2')).toBe(`keyboard: en-us\n${line}`);
+    expect(run('pve1', `echo '${line.trim()}' | tee -a /etc/pve/datacenter.cfg`).text).toBe(line);
+    expect(run('pve2', 'cat /etc/pve/datacenter.cfg').text).toBe(`keyboard: en-us\n${line}`);
   });
 
   it('are read by the tools after a manual edit', () => {
-    const { shown } = referenceCluster({ nodes: 2 });
-    shown('qm create 100 --name web1 --memory 2048');
-    shown("sed -i 's/^memory: .*/memory: 4096/' /etc/pve/qemu-server/100.conf");
-    expect(shown('qm config 100')).toContain('memory: 4096\n');
-    shown("printf '\\ndir: more\\n\\tpath /srv\\n\\tcontent iso\\n' >> /etc/pve/storage.cfg");
-    expect(shown('pvesm status', 'pve2')).toMatch(/^more +dir +active /m);
-    shown(
+    const { run } = referenceCluster({ nodes: 2 });
+    run('pve1', 'qm create 100 --name web1 --memory 2048').text;
+    run('pve1', "sed -i 's/^memory: .*/memory: 4096/' /etc/pve/qemu-server/100.conf").text;
+    expect(run('pve1', 'qm config 100').text).toContain('memory: 4096\n');
+    run('pve1', "printf '\\ndir: more\\n\\tpath /srv\\n\\tcontent iso\\n' >> /etc/pve/storage.cfg").text;
+    expect(run('pve2', 'pvesm status').text).toMatch(/^more +dir +active /m);
+    run(
+      'pve1',
       'cd /etc/pve; cp corosync.conf corosync.conf.new; sed -i s/version:.2/version:\\ 3/ corosync.conf.new',
-    );
-    shown('mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf');
-    expect(shown('pvecm status', 'pve2')).toContain('Config Version:   3\n');
+    ).text;
+    run('pve1', 'mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf').text;
+    expect(run('pve2', 'pvecm status').text).toContain('Config Version:   3\n');
   });
 
   it('are read-only until quorum is restored', () => {
-    const { shown, type, fault, wait } = referenceCluster({ nodes: 2 });
-    type('pve2', 'qm create 101 --name far');
+    const { run, fault, advance } = referenceCluster({ nodes: 2 });
+    run('pve2', 'qm create 101 --name far');
     fault({ kind: 'power-off', host: 'pve2' });
-    wait(30_000);
-    expect(shown('cat /etc/pve/datacenter.cfg')).toBe('keyboard: de\n');
-    expect(shown('echo x | tee /etc/pve/datacenter.cfg')).toBe(
+    advance(30_000);
+    expect(run('pve1', 'cat /etc/pve/datacenter.cfg').text).toBe('keyboard: de\n');
+    expect(run('pve1', 'echo x | tee /etc/pve/datacenter.cfg').text).toBe(
       'tee: /etc/pve/datacenter.cfg: Permission denied\nx\n',
     );
-    expect(shown("sed -i 's/de/en-us/' /etc/pve/datacenter.cfg")).toMatch(/^sed: .*: Permission denied\n$/);
+    expect(run('pve1', "sed -i 's/de/en-us/' /etc/pve/datacenter.cfg").text).toMatch(
+      /^sed: .*: Permission denied\n$/,
+    );
     const take = 'mv /etc/pve/nodes/pve2/qemu-server/101.conf /etc/pve/qemu-server/';
-    expect(shown(take)).toMatch(/^mv: .*: Permission denied\n$/);
-    shown('pvecm expected 1');
-    expect(shown(`${take}; qm list`)).toContain('101 far ');
+    expect(run('pve1', take).text).toMatch(/^mv: .*: Permission denied\n$/);
+    run('pve1', 'pvecm expected 1').text;
+    expect(run('pve1', `${take}; qm list`).text).toContain('101 far ');
   });
 
   it('cannot be written if pmxcfs generates them', () => {
-    const { shown } = referenceCluster({ nodes: 2 });
-    expect(shown('cat /etc/pve/.members')).toContain('"pve2": { "id": 2, "online": 1, "ip": "192.168.1.12"}');
-    expect(shown('echo x > /etc/pve/.members')).toBe('-bash: /etc/pve/.members: Permission denied\n');
-    expect(shown('ln -s a /etc/pve/b')).toMatch(/Function not implemented\n$/);
+    const { run } = referenceCluster({ nodes: 2 });
+    expect(run('pve1', 'cat /etc/pve/.members').text).toContain(
+      '"pve2": { "id": 2, "online": 1, "ip": "192.168.1.12"}',
+    );
+    expect(run('pve1', 'echo x > /etc/pve/.members').text).toBe(
+      '-bash: /etc/pve/.members: Permission denied\n',
+    );
+    expect(run('pve1', 'ln -s a /etc/pve/b').text).toMatch(/Function not implemented\n$/);
   });
 });

@@ -2,7 +2,7 @@
 import type { PveRelease } from '#simulator/os/pve-releases.ts';
 import type { CorosyncConfig } from '#simulator/quorum/types.ts';
 import type { ClusterSpec, HostSpec } from '#simulator/scenario.ts';
-import { terminalOf } from './pvecm-terminal.ts';
+import { openShell } from '../../support/shell.ts';
 
 /** Tue Nov 22 10:15:31 2022 in Berlin. */
 const START_EPOCH_MS = Date.UTC(2022, 10, 22, 9, 15, 31);
@@ -55,12 +55,7 @@ function specOf({ nodes, release = '9.2', isApart = false }: ReferenceClusterOpt
 
 /** The reference's cluster with a terminal on each host. */
 export function referenceCluster(options: ReferenceClusterOptions) {
-  const cluster = terminalOf(specOf(options));
-  return {
-    ...cluster,
-    /** Runs a command line and returns its output without the final prompt. */
-    shown: (line: string, host = 'pve1') => cluster.type(host, line).text.replace(/root@\S+:\S*# $/, ''),
-  };
+  return openShell(specOf(options));
 }
 
 /** Masks the values that differ between runs: timestamps, process ids and fingerprints. */

@@ -2,20 +2,20 @@
 import { describe, expect, it } from 'vitest';
 import type { PveRelease } from '#simulator/os/pve-releases.ts';
 import { presets } from '#simulator/scenarios/presets.ts';
-import { terminalOf } from './pvecm-terminal.ts';
+import { openShell } from '../../support/shell.ts';
 
 function clusterOn(release: PveRelease) {
   const hosts = presets.trio.hosts.map((host) => ({ ...host, release }));
-  const cluster = terminalOf({ ...presets.trio, hosts });
-  const stdout = (line: string) => cluster.type('PMX1', line).stdout;
-  return { ...cluster, stdout, stderr: (line: string) => cluster.type('PMX1', line).stderr };
+  const cluster = openShell({ ...presets.trio, hosts });
+  const stdout = (line: string) => cluster.run('PMX1', line).stdout;
+  return { ...cluster, stdout, stderr: (line: string) => cluster.run('PMX1', line).stderr };
 }
 
 describe.each([
   ['7.3', 'pve-manager/7.3-3/c3928077 (running kernel: 5.15.74-1-pve)\n', 'bullseye', '2.1'],
   ['8.4', 'pve-manager/8.4.1/2a5fa54a8503f96d (running kernel: 6.8.12-9-pve)\n', 'bookworm', '2.2'],
 ] as const)('Proxmox VE %s', (release, version, debian, openZfs) => {
-  const { type, stdout, stderr, wait, fault } = clusterOn(release);
+  const { run, stdout, stderr, advance, fault } = clusterOn(release);
 
   it('reports its version and the matching Debian and OpenZFS', () => {
     expect(stdout('pveversion')).toBe(version);
@@ -36,11 +36,11 @@ describe.each([
     expect(stderr('ha-manager groupremove prefer_pve2')).toBe(
       "delete ha group failed: ha group is used by service 'vm:100'\n",
     );
-    wait(120_000);
+    advance(120_000);
     expect(stdout('ha-manager status')).toContain('service vm:100 (PMX2, started)\n');
     expect(stdout('cat /etc/pve/ha/groups.cfg')).toBe(stdout('ha-manager groupconfig'));
     fault({ kind: 'power-off', host: 'PMX2' });
-    wait(200_000);
+    advance(200_000);
     expect(stdout('ha-manager status')).toContain('service vm:100 (PMX1, started)\n');
   });
 
@@ -62,8 +62,8 @@ describe.each([
   });
 
   it('has a maintenance mode from 8 on', () => {
-    const { exit } = type('PMX1', 'ha-manager crm-command node-maintenance enable PMX3');
-    expect(exit).toBe(release === '7.3' ? 255 : 0);
+    const { exitCode } = run('PMX1', 'ha-manager crm-command node-maintenance enable PMX3');
+    expect(exitCode).toBe(release === '7.3' ? 255 : 0);
   });
 
   it('has no --token-coefficient option in pvecm create', () => {
@@ -76,10 +76,10 @@ describe('a cluster being upgraded from 8 to 9', () => {
     const hosts = presets.trio.hosts.map((host, at) =>
       at === 2 ? { ...host, release: '8.4' as const } : host,
     );
-    const { type, wait } = terminalOf({ ...presets.trio, hosts });
-    type('PMX3', 'qm create 100; ha-manager groupadd here --nodes PMX3; ha-manager add 100 --group here');
-    wait(120_000);
-    expect(type('PMX1', 'ha-manager groupconfig').stdout).toContain('group: here\n');
+    const { run, advance } = openShell({ ...presets.trio, hosts });
+    run('PMX3', 'qm create 100; ha-manager groupadd here --nodes PMX3; ha-manager add 100 --group here');
+    advance(120_000);
+    expect(run('PMX1', 'ha-manager groupconfig').stdout).toContain('group: here\n');
   });
 
   it('refuses groups once all nodes run 9', () => {

@@ -1,12 +1,12 @@
 /** Tests container templates, missing bridges, unreachable storage servers and invalid options. */
 import { describe, expect, it } from 'vitest';
-import { Console } from './system/console.ts';
+import { openShell } from '../../support/shell.ts';
 
 const DEBIAN_12_TEMPLATE = 'debian-12-standard_12.12-1_amd64.tar.zst';
 
 describe('pveam', () => {
   it('downloads a template from which a container can be created', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     const outputOf = (line: string) => lab.run('PMX1', line).text;
     expect(outputOf('pveam update; pveam available --section system')).toContain(
       `system          ${DEBIAN_12_TEMPLATE}\n`,
@@ -22,7 +22,7 @@ describe('pveam', () => {
   });
 
   it('needs internet access', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     lab.fault({ kind: 'unplug', host: 'PMX1', nic: 'eno1' });
     expect(lab.run('PMX1', 'pveam update')).toMatchObject({
       text: 'update failed - see /var/log/pveam.log for details\n',
@@ -35,7 +35,7 @@ describe('pveam', () => {
 
 describe('a NIC on a missing bridge', () => {
   it('prevents a VM from starting, and cannot be hot-plugged', () => {
-    const lab = new Console('trio-ceph');
+    const lab = openShell('trio-ceph');
     const outputOf = (line: string) => lab.run('PMX1', line).text;
     expect(outputOf('qm set 100 --net0 virtio,bridge=vmbr9')).toContain(
       "net0: hotplug problem - bridge 'vmbr9' does not exist\n",
@@ -50,7 +50,7 @@ describe('a NIC on a missing bridge', () => {
 
 describe('disk property strings', () => {
   it('accept only the properties of their bus', () => {
-    const lab = new Console('trio-ceph');
+    const lab = openShell('trio-ceph');
     const { text } = lab.run('PMX1', 'qm set 100 --ide0 vm_nvme:1,iothread=1');
     expect(text).toContain('ide0: invalid format - format error\nide0.iothread: property is not defined');
     expect(lab.run('PMX1', 'qm set 100 --scsi1 vm_nvme:1,iothread=1').exitCode).toBe(0);
@@ -59,7 +59,7 @@ describe('disk property strings', () => {
 
 describe('pvesm add', () => {
   it('adds no entry if the server or volume is unavailable', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     expect(lab.run('PMX1', 'pvesm add nfs nas --server 192.0.2.99 --export /srv')).toMatchObject({
       text: "create storage failed: storage 'nas' is not online\n",
       exitCode: 255,
@@ -73,7 +73,7 @@ describe('pvesm add', () => {
 
 describe('options', () => {
   it('depend on the release', () => {
-    const [old, now] = [new Console('pair-7.3'), new Console('pair')];
+    const [old, now] = [openShell('pair-7.3'), openShell('pair')];
     for (const line of ['qm create 100 --allow-ksm 1', 'pvesm add dir usb --path /a --create-base-path 1']) {
       expect(old.run('PMX1', line).text).toMatch(/^Unknown option: /);
       expect(now.run('PMX1', line).exitCode).toBe(0);
@@ -82,7 +82,7 @@ describe('options', () => {
   });
 
   it("override the backup on restore, and install root's SSH keys in a new container", () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     const keys = '/root/.ssh/id_rsa.pub';
     lab.run(
       'PMX1',

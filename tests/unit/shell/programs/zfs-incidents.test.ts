@@ -1,11 +1,11 @@
 /** Frequent ZFS incidents: each is produced and then fixed as an administrator would. */
 import { describe, expect, it } from 'vitest';
-import { Console } from './system/console.ts';
+import { openShell } from '../../support/shell.ts';
 
 const SLOP_SHIFT = '/sys/module/zfs/parameters/spa_slop_shift';
 
 function poolOf(layout: string) {
-  const terminal = new Console('pair');
+  const terminal = openShell('pair');
   const run = (line: string) => terminal.run('PMX1', line);
   const ok = (line: string) => {
     const { exitCode, text } = run(line);

@@ -1,19 +1,16 @@
 /** The tools know upstream's options in each release, and refuse invalid values with upstream's messages. */
 import { test } from 'vitest';
-import { play } from '../damage/play.ts';
+import { openShell } from '../../support/shell.ts';
 
 test('an invalid keyboard layout or weight is not stored', () => {
-  play(
-    'pair',
-    `PMX1# qm create 200 --keyboard de-ch --shares 50000
+  openShell('pair').play(`PMX1# qm create 200 --keyboard de-ch --shares 50000
     PMX1# qm set 200 --keyboard zzzz
     => keyboard: value 'zzzz' does not have a value in the enumeration 'da, de, de-ch,
     PMX1# qm set 200 --shares 50001
     => shares: value must have a maximum value of 50000
     PMX1# qm config 200
     => keyboard: de-ch
-    => shares: 50000`,
-  );
+    => shares: 50000`);
 });
 
 test.each([
@@ -39,18 +36,17 @@ test.each([
   ['pveum user modify root@pam --append', "groups: missing property - 'append' requires this property"],
   ['pvenode config set --acme mail=root', 'acme.mail: property is not defined in schema'],
 ])('%s', (line, answer) => {
-  play('pair', `PMX1# ${line}\n=> ${answer}`);
+  openShell('pair').play(`PMX1# ${line}\n=> ${answer}`);
 });
 
 test('valid property strings and switches are stored', () => {
-  play(
+  openShell(
     'pair',
-    `PMX1# qm create 200 --machine pc-q35-9.2+pve1,viommu=intel --cpu host,flags=+aes --rng0 source=/dev/urandom
+  ).play(`PMX1# qm create 200 --machine pc-q35-9.2+pve1,viommu=intel --cpu host,flags=+aes --rng0 source=/dev/urandom
     PMX1# qm config 200
     => machine: pc-q35-9.2+pve1,viommu=intel
     PMX1# pveum realm modify pve --default yes; cat /etc/pve/domains.cfg
-    => default 1`,
-  );
+    => default 1`);
 });
 
 test.each([
@@ -62,13 +58,13 @@ test.each([
   ['pair-8.4', 'pvesm set local --maxfiles 3', 'maxfiles: not simulated yet'],
   ['pair-7.3', 'pveum pool list --poolid web', 'Unknown option: poolid'],
 ])('%s: %s', (scenario, line, answer) => {
-  play(scenario, `PMX1# ${line}\n=> ${answer}`);
+  openShell(scenario).play(`PMX1# ${line}\n=> ${answer}`);
 });
 
 test('pveum pool list shows the members of one pool', () => {
-  play(
+  openShell(
     'pair',
-    `PMX1# qm create 200; pveum pool add web; pveum pool add test; pveum pool modify web --vms 200 --storage local
+  ).play(`PMX1# qm create 200; pveum pool add web; pveum pool add test; pveum pool modify web --vms 200 --storage local
     PMX1# pveum pool list --poolid web --output-format json
     => "id":"qemu/200"
     => "storage":"local"
@@ -83,6 +79,5 @@ test('pveum pool list shows the members of one pool', () => {
     PMX1# pveum pool list --poolid mail
     => pool 'mail' does not exist
     PMX1# pveum pool list --type qemu
-    => poolid: missing property - 'type' requires this property`,
-  );
+    => poolid: missing property - 'type' requires this property`);
 });

@@ -1,28 +1,24 @@
 /** Settings are checked, kept and returned with their types. */
 import { test } from 'vitest';
-import { play } from '../damage/play.ts';
+import { openShell } from '../../support/shell.ts';
 
 test('a container keeps its lxc.* lines, in their order', () => {
-  play(
-    'pair',
-    `PMX1# printf 'lxc.idmap = u 0 1 1\\nlxc.idmap: g 0 1 1\\n' > /etc/pve/lxc/300.conf
+  openShell('pair').play(`PMX1# printf 'lxc.idmap = u 0 1 1\\nlxc.idmap: g 0 1 1\\n' > /etc/pve/lxc/300.conf
     PMX1# pct set 300 --memory 600; echo $(pct config 300)
     => memory: 600 lxc.idmap: u 0 1 1 lxc.idmap: g 0 1 1
     PMX1# pvesh get /nodes/PMX1/lxc/300/config --output-format json
-    => "lxc":[["lxc.idmap","u 0 1 1"],["lxc.idmap","g 0 1 1"]],"memory":600`,
-  );
+    => "lxc":[["lxc.idmap","u 0 1 1"],["lxc.idmap","g 0 1 1"]],"memory":600`);
 });
 
 test('the API returns switches as numbers', () => {
-  play(
+  openShell(
     'pair',
-    `PMX1# qm create 200 --onboot no --name 7; pvesh get /nodes/PMX1/qemu/200/config --output-format json
+  ).play(`PMX1# qm create 200 --onboot no --name 7; pvesh get /nodes/PMX1/qemu/200/config --output-format json
     => "name":"7","onboot":0
     PMX1# ha-manager add vm:200 --failback no; pvesh get /cluster/ha/resources --output-format json
     => "failback":0
     PMX1# pvesm set local --disable yes; pvesh get /storage --output-format json
-    => "disable":1`,
-  );
+    => "disable":1`);
 });
 
 test.each([
@@ -34,14 +30,11 @@ test.each([
   ['--arch amd64', "enumeration 'x86_64, aarch64'"],
   ['--vga qxl,memory=32 --watchdog i6300esb --scsi0 local:1,iops_rd_length=3', 'successfully created'],
 ])('qm create checks %s', (options, answer) => {
-  play('pair', `PMX1# qm create 200 ${options}\n=> ${answer}`);
+  openShell('pair').play(`PMX1# qm create 200 ${options}\n=> ${answer}`);
 });
 
 test('a mount point takes an ID mapping', () => {
-  play(
-    'pair',
-    `PMX1# echo 'memory: 512' > /etc/pve/lxc/300.conf
+  openShell('pair').play(`PMX1# echo 'memory: 512' > /etc/pve/lxc/300.conf
     PMX1# pct set 300 --mp0 /root,mp=/data,idmap=passthrough
-    => 300.conf: 'idmap=passthrough': not simulated`,
-  );
+    => 300.conf: 'idmap=passthrough': not simulated`);
 });

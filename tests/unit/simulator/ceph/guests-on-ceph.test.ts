@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ShellWorld } from '#shell/types.ts';
 import { downtimes } from '#simulator/guests/heartbeat.ts';
-import { Console } from '../../shell/programs/system/console.ts';
+import { openShell, type Shell } from '../../support/shell.ts';
 
 const SECOND_MS = 1000;
 const MINUTE_MS = 60 * SECOND_MS;
@@ -14,20 +14,20 @@ function gaps({ guests, kernel }: Readonly<ShellWorld>, vmid: string): readonly 
   );
 }
 
-function power(terminal: Console, state: 'on' | 'off', ...hosts: readonly string[]): void {
+function power(terminal: Shell, state: 'on' | 'off', ...hosts: readonly string[]): void {
   for (const host of hosts) terminal.fault({ kind: `power-${state}`, host });
 }
 
 describe('a VM on an RBD storage', () => {
   it('hangs until a failed node is marked down, then continues with two copies', () => {
-    const terminal = new Console('trio-ceph');
+    const terminal = openShell('trio-ceph');
     power(terminal, 'off', 'PMX3');
     terminal.advance(MINUTE_MS);
     expect(gaps(terminal.world, '100')).toEqual([26]);
   });
 
   it('is not interrupted by a failed disk or a clean node shutdown', () => {
-    const terminal = new Console('trio-ceph');
+    const terminal = openShell('trio-ceph');
     terminal.fault({ kind: 'pull-disk', host: 'PMX2', disk: 'nvme0n1' });
     terminal.advance(MINUTE_MS);
     terminal.fault({ kind: 'plug-disk', host: 'PMX2', disk: 'nvme0n1' });
@@ -39,14 +39,14 @@ describe('a VM on an RBD storage', () => {
   });
 
   it('loses nothing by running for less than a second between two interruptions', () => {
-    const terminal = new Console('trio-ceph');
+    const terminal = openShell('trio-ceph');
     terminal.run('PMX1', 'qm suspend 100; sleep 60; qm resume 100; qm suspend 100; sleep 60; qm resume 100');
     expect(gaps(terminal.world, '100')).toHaveLength(2);
     expect(terminal.world.guests.lostData).toEqual({});
   });
 
   it('still depends on its disk after its configuration was moved away', () => {
-    const terminal = new Console('trio-ceph');
+    const terminal = openShell('trio-ceph');
     terminal.run('PMX2', 'mv /etc/pve/nodes/PMX1/qemu-server/100.conf /etc/pve/qemu-server/');
     power(terminal, 'off', 'PMX2', 'PMX3');
     terminal.advance(MINUTE_MS);
@@ -54,7 +54,7 @@ describe('a VM on an RBD storage', () => {
   });
 
   it('hangs while two of three nodes are down, then continues without data loss', () => {
-    const terminal = new Console('trio-ceph');
+    const terminal = openShell('trio-ceph');
     power(terminal, 'off', 'PMX2', 'PMX3');
     terminal.advance(30 * MINUTE_MS);
     expect(terminal.world.guests.running.PMX1?.['100']).toMatchObject({ phase: 'up', isHanging: true });
@@ -70,7 +70,7 @@ describe('a VM on an RBD storage', () => {
   });
 
   it('fails over without losing acknowledged writes', () => {
-    const terminal = new Console('talk-screenshot');
+    const terminal = openShell('talk-screenshot');
     power(terminal, 'off', 'PMX1');
     terminal.advance(5 * MINUTE_MS);
     const { guests } = terminal.world;
@@ -82,7 +82,7 @@ describe('a VM on an RBD storage', () => {
   });
 
   it('migrates live without copying its disk', () => {
-    const terminal = new Console('trio-ceph');
+    const terminal = openShell('trio-ceph');
     const { text, exitCode } = terminal.run('PMX1', 'qm migrate 100 PMX2 --online');
     expect(exitCode).toBe(0);
     expect(text).not.toMatch(/mirror|local disk/);
@@ -93,7 +93,7 @@ describe('a VM on an RBD storage', () => {
   });
 
   it('pauses its boot while its disk does not respond', () => {
-    const terminal = new Console('trio-ceph');
+    const terminal = openShell('trio-ceph');
     terminal.run('PMX1', 'qm reset 100');
     terminal.advance(10 * SECOND_MS);
     power(terminal, 'off', 'PMX3');
@@ -104,7 +104,7 @@ describe('a VM on an RBD storage', () => {
   });
 
   it('keeps hanging on a node that is cut off from Ceph, while VMs on other nodes resume', () => {
-    const terminal = new Console('trio-ceph');
+    const terminal = openShell('trio-ceph');
     terminal.run('PMX2', 'qm create 102 --name web2 --scsi0 vm_nvme:32 --ostype l26');
     terminal.run('PMX2', 'qm start 102');
     terminal.advance(MINUTE_MS);
@@ -116,7 +116,7 @@ describe('a VM on an RBD storage', () => {
 
 describe('storage replication', () => {
   it('is refused for a disk on shared storage', () => {
-    const terminal = new Console('trio-ceph');
+    const terminal = openShell('trio-ceph');
     const { text, exitCode } = terminal.run('PMX1', 'pvesr create-local-job 100-0 PMX2');
     expect(exitCode).not.toBe(0);
     expect(text).toContain('No replicatable volumes found');

@@ -4,16 +4,10 @@ import type { ShellWorld } from '#shell/types.ts';
 import { downtimes, lostRecords } from '#simulator/guests/heartbeat.ts';
 import type { Simulation } from '#simulator/kernel/simulation.ts';
 import { precopy, usedMemoryBytes } from '#simulator/migration/memory.ts';
+import { openShell } from '../../support/shell.ts';
 
 const GIB = 2 ** 30;
 const BOOT_MS = 40_000;
-
-function type(simulation: Simulation<ShellWorld>, host: string, text: string): void {
-  if (simulation.world.shell.sessions[host] === undefined) {
-    simulation.apply({ kind: 'shell.open', session: host, host });
-  }
-  simulation.apply({ kind: 'shell.line', session: host, text });
-}
 
 function wait(simulation: Simulation<ShellWorld>, ms: number): void {
   simulation.apply({ kind: 'advance', ms });
@@ -22,8 +16,8 @@ function wait(simulation: Simulation<ShellWorld>, ms: number): void {
 /** A pair with a VM that has booted on PMX1. */
 function withGuest(): Simulation<ShellWorld> {
   const simulation = startSimulation('pair-qdevice');
-  type(simulation, 'PMX1', 'qm create 100 --name web1 --memory 4096');
-  type(simulation, 'PMX1', 'qm start 100');
+  openShell(simulation).type('PMX1', 'qm create 100 --name web1 --memory 4096');
+  openShell(simulation).type('PMX1', 'qm start 100');
   wait(simulation, BOOT_MS + 10_000);
   return simulation;
 }
@@ -48,8 +42,8 @@ describe('downtime as seen by a client', () => {
 describe('a VM', () => {
   it('answers only when its operating system has booted', () => {
     const simulation = startSimulation('pair-qdevice');
-    type(simulation, 'PMX1', 'qm create 100 --name web1');
-    type(simulation, 'PMX1', 'qm start 100');
+    openShell(simulation).type('PMX1', 'qm create 100 --name web1');
+    openShell(simulation).type('PMX1', 'qm start 100');
     wait(simulation, BOOT_MS - 5000);
     expect(simulation.world.guests.running.PMX1?.['100']?.phase).toBe('booting');
     expect(simulation.world.guests.answering['100']).toBeUndefined();
@@ -59,7 +53,7 @@ describe('a VM', () => {
 
   it('migrates live with its config file, and is down only for the final pause', () => {
     const simulation = withGuest();
-    type(simulation, 'PMX1', 'qm migrate 100 PMX2 --online');
+    openShell(simulation).type('PMX1', 'qm migrate 100 PMX2 --online');
     wait(simulation, 30_000);
     const { world } = simulation;
     expect(world.guests.running.PMX1?.['100']).toBeUndefined();
@@ -73,7 +67,7 @@ describe('a VM', () => {
 
   it('keeps running on the source if the target fails during the memory copy', () => {
     const simulation = withGuest();
-    type(simulation, 'PMX1', 'qm migrate 100 PMX2 --online');
+    openShell(simulation).type('PMX1', 'qm migrate 100 PMX2 --online');
     wait(simulation, 2000);
     simulation.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX2' } });
     wait(simulation, 60_000);
@@ -91,11 +85,11 @@ describe('a VM', () => {
 
   it('does not start without quorum', () => {
     const simulation = startSimulation('pair');
-    type(simulation, 'PMX1', 'qm create 100 --name web1');
+    openShell(simulation).type('PMX1', 'qm create 100 --name web1');
     wait(simulation, 1000);
     simulation.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX2' } });
     wait(simulation, 30_000);
-    type(simulation, 'PMX1', 'qm start 100');
+    openShell(simulation).type('PMX1', 'qm start 100');
     wait(simulation, 5000);
     const texts = simulation.world.output.map(({ text }) => text).join('');
     expect(texts).toContain('cluster not ready - no quorum?');

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { downtimes } from '#simulator/guests/heartbeat.ts';
-import { Console } from '../../shell/programs/system/console.ts';
+import { openShell } from '../../support/shell.ts';
 
 it.each([
   ['PMX1', 'PMX2'],
   ['PMX2', 'PMX1'],
 ])('a guest that runs twice stays reachable when %s fails', (failed, survivor) => {
-  const terminal = new Console('trio');
+  const terminal = openShell('trio');
   terminal.run('PMX1', 'qm create 100 && qm start 100 && sleep 60');
   terminal.run(
     'PMX2',

@@ -8,9 +8,9 @@ const DONE = 'migration finished successfully';
 
 describe('a running VM', () => {
   it('has its cloud-init drive and TPM state copied beforehand, and its EFI disk mirrored', () => {
-    const { run, datasets } = pairWithVm();
-    run('qm set 100 --efidisk0 vmdata:1 --ide2 vmdata:cloudinit --tpmstate0 vmdata:1; qm start 100');
-    const [before = '', during = ''] = run(LIVE).split('starting VM 100 on remote node');
+    const { outputOf, datasets } = pairWithVm();
+    outputOf('qm set 100 --efidisk0 vmdata:1 --ide2 vmdata:cloudinit --tpmstate0 vmdata:1; qm start 100');
+    const [before = '', during = ''] = outputOf(LIVE).split('starting VM 100 on remote node');
     for (const name of ['cloudinit', 'disk-2']) {
       expect(before).toContain(`found generated disk 'vmdata:vm-100-${name}' (in current VM config)`);
       expect(before).toContain(`successfully imported 'vmdata:vm-100-${name}'`);
@@ -22,9 +22,9 @@ describe('a running VM', () => {
   });
 
   it('needs no option for an unused disk', () => {
-    const { run, datasets } = pairWithVm();
-    run('qm set 100 --delete scsi0; qm start 100');
-    const log = run('qm migrate 100 PMX2 --online');
+    const { outputOf, datasets } = pairWithVm();
+    outputOf('qm set 100 --delete scsi0; qm start 100');
+    const log = outputOf('qm migrate 100 PMX2 --online');
     expect(log).toContain("found local disk 'vmdata:vm-100-disk-0' (unused)");
     expect(log).not.toContain('nbd');
     expect(log).toContain(DONE);
@@ -32,10 +32,10 @@ describe('a running VM', () => {
   });
 
   it('migrates despite a manual ZFS snapshot, which is not copied', () => {
-    const { run } = pairWithVm();
-    run('zfs snapshot tank/vm-100-disk-0@own; qm start 100');
-    expect(run(LIVE)).toContain(DONE);
-    expect(run('zfs list -t snapshot', 'PMX2')).toBe('no datasets available\n');
+    const { outputOf } = pairWithVm();
+    outputOf('zfs snapshot tank/vm-100-disk-0@own; qm start 100');
+    expect(outputOf(LIVE)).toContain(DONE);
+    expect(outputOf('zfs list -t snapshot', 'PMX2')).toBe('no datasets available\n');
   });
 });
 
@@ -59,91 +59,95 @@ describe('the volume scan', () => {
       "can't migrate local disk '/dev/sdb': local file/device",
     ],
   ])('refuses after %s', (line, problem) => {
-    const { run } = pairWithVm();
-    run(`${line}; qm start 100`);
-    const [found, end] = run(LIVE).split(`\n${problem}\n`);
+    const { outputOf } = pairWithVm();
+    outputOf(`${line}; qm start 100`);
+    const [found, end] = outputOf(LIVE).split(`\n${problem}\n`);
     expect(found).toContain("found local disk 'vmdata:vm-100-disk-0' (attached)");
     expect(end).toMatch(new RegExp(`^${SCAN_FAILED}\naborting phase 1`));
-    expect(run('qm config 100')).not.toContain('lock');
+    expect(outputOf('qm config 100')).not.toContain('lock');
   });
 
   it('reports a volume that is missing in ZFS', () => {
-    const { run } = pairWithVm();
-    expect(run('zfs destroy tank/vm-100-disk-0; qm migrate 100 PMX2')).toContain(
+    const { outputOf } = pairWithVm();
+    expect(outputOf('zfs destroy tank/vm-100-disk-0; qm migrate 100 PMX2')).toContain(
       "can't migrate local disk 'vmdata:vm-100-disk-0': zfs error: cannot open 'tank/vm-100-disk-0': dataset does not exist",
     );
   });
 
   it('includes a volume that only a snapshot refers to', () => {
-    const { run, datasets } = pairWithVm();
-    run('qm snapshot 100 old; qm set 100 --delete scsi0; sed -i /^unused0/d /etc/pve/qemu-server/100.conf');
-    expect(run('qm migrate 100 PMX2')).toContain("'vmdata:vm-100-disk-0' (referenced by snapshot(s))");
+    const { outputOf, datasets } = pairWithVm();
+    outputOf(
+      'qm snapshot 100 old; qm set 100 --delete scsi0; sed -i /^unused0/d /etc/pve/qemu-server/100.conf',
+    );
+    expect(outputOf('qm migrate 100 PMX2')).toContain("'vmdata:vm-100-disk-0' (referenced by snapshot(s))");
     expect(datasets('PMX2')).toEqual(['tank/vm-100-disk-0']);
   });
 
   it("accepts a container's bind mount only if it is marked as shared", () => {
-    const { run, addContainer } = pairWithVm();
+    const { outputOf, addContainer } = pairWithVm();
     addContainer();
-    run('mkdir /srv/data; pct set 101 --mp0 /srv/data,mp=/data');
-    expect(run('pct migrate 101 PMX2')).toMatch(
+    outputOf('mkdir /srv/data; pct set 101 --mp0 /srv/data,mp=/data');
+    expect(outputOf('pct migrate 101 PMX2')).toMatch(
       /^ERROR: migration aborted .*: cannot migrate local bind mount point 'mp0'/,
     );
-    run('pct set 101 --mp0 /srv/data,mp=/data,shared=1');
-    expect(run('pct migrate 101 PMX2')).toContain(DONE);
+    outputOf('pct set 101 --mp0 /srv/data,mp=/data,shared=1');
+    expect(outputOf('pct migrate 101 PMX2')).toContain(DONE);
   });
 });
 
 describe('a name that is taken on the target', () => {
   it("gives a VM's disk the next free one, in its snapshots too", () => {
-    const { run } = pairWithVm();
-    run('qm snapshot 100 old');
-    run('zfs create -s -V 1G tank/vm-100-disk-0', 'PMX2');
-    expect(run('qm migrate 100 PMX2')).toContain(
+    const { outputOf } = pairWithVm();
+    outputOf('qm snapshot 100 old');
+    outputOf('zfs create -s -V 1G tank/vm-100-disk-0', 'PMX2');
+    expect(outputOf('qm migrate 100 PMX2')).toContain(
       "volume 'tank/vm-100-disk-0' already exists - importing with a different name",
     );
-    expect(run('grep -o "vm-100-disk-." /etc/pve/qemu-server/100.conf', 'PMX2')).toBe(
+    expect(outputOf('grep -o "vm-100-disk-." /etc/pve/qemu-server/100.conf', 'PMX2')).toBe(
       'vm-100-disk-1\n'.repeat(2),
     );
-    expect(run('qm rollback 100 old; echo $?', 'PMX2')).toBe('0\n');
+    expect(outputOf('qm rollback 100 old; echo $?', 'PMX2')).toBe('0\n');
   });
 
   it("gives a container's volume the next free one", () => {
-    const { run, addContainer } = pairWithVm();
+    const { outputOf, addContainer } = pairWithVm();
     addContainer();
-    run('zfs create tank/subvol-101-disk-0', 'PMX2');
-    expect(run('pct migrate 101 PMX2')).toContain(DONE);
-    expect(run('pct config 101', 'PMX2')).toContain('rootfs: vmdata:subvol-101-disk-1');
+    outputOf('zfs create tank/subvol-101-disk-0', 'PMX2');
+    expect(outputOf('pct migrate 101 PMX2')).toContain(DONE);
+    expect(outputOf('pct config 101', 'PMX2')).toContain('rootfs: vmdata:subvol-101-disk-1');
   });
 
   it('turns a cloud-init drive into a CD image before Proxmox VE 9.1', () => {
-    const { run } = pairWithVm('pair', '8.4');
-    run('qm set 100 --ide2 vmdata:cloudinit');
-    run('zfs create -V 4M tank/vm-100-cloudinit', 'PMX2');
-    expect(run('qm migrate 100 PMX2')).toContain(DONE);
-    expect(run('qm migrate 100 PMX1', 'PMX2')).toMatch(/'vmdata:vm-100-disk-\d': local cdrom image/);
+    const { outputOf } = pairWithVm('pair', '8.4');
+    outputOf('qm set 100 --ide2 vmdata:cloudinit');
+    outputOf('zfs create -V 4M tank/vm-100-cloudinit', 'PMX2');
+    expect(outputOf('qm migrate 100 PMX2')).toContain(DONE);
+    expect(outputOf('qm migrate 100 PMX1', 'PMX2')).toMatch(/'vmdata:vm-100-disk-\d': local cdrom image/);
   });
 
   it("blocks HA's failback of a VM with a cloud-init drive until the old drive is removed", () => {
-    const { run, wait, fault, world } = pairWithVm('pair-qdevice');
-    run('qm set 100 --ide2 vmdata:cloudinit; pvesr create-local-job 100-0 PMX2; ha-manager add vm:100');
-    run('ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1:2,PMX2:1');
-    wait(2 * MINUTE_MS);
+    const { outputOf, advance, fault, world } = pairWithVm('pair-qdevice');
+    outputOf('qm set 100 --ide2 vmdata:cloudinit; pvesr create-local-job 100-0 PMX2; ha-manager add vm:100');
+    outputOf('ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1:2,PMX2:1');
+    advance(2 * MINUTE_MS);
     fault({ kind: 'power-off', host: 'PMX1' });
-    wait(5 * MINUTE_MS);
+    advance(5 * MINUTE_MS);
     fault({ kind: 'power-on', host: 'PMX1' });
-    wait(3 * MINUTE_MS);
-    const logs = run('cat /var/log/pve/tasks/*/*qmigrate*', 'PMX2');
+    advance(3 * MINUTE_MS);
+    const logs = outputOf('cat /var/log/pve/tasks/*/*qmigrate*', 'PMX2');
     expect(logs.match(/^volume 'tank\/vm-100-cloudinit' already exists$/gm)?.length).toBeGreaterThan(2);
     expect(logs).toContain(
       "aborting phase 1 - cleanup resources\nscsi0: removing block-dirty-bitmap 'repl_scsi0'",
     );
     expect(world.guests.running.PMX2).toHaveProperty('100');
-    run('zfs destroy tank/vm-100-cloudinit');
-    wait(MINUTE_MS);
+    outputOf('zfs destroy tank/vm-100-cloudinit');
+    advance(MINUTE_MS);
     expect(world.guests.running.PMX1).toHaveProperty('100');
   });
 });
 
 it('a passed-through disk is not simulated', () => {
-  expect(pairWithVm().run('qm set 100 --scsi1 /dev/sdb')).toContain('qm --scsi1 /dev/sdb: not simulated yet');
+  expect(pairWithVm().outputOf('qm set 100 --scsi1 /dev/sdb')).toContain(
+    'qm --scsi1 /dev/sdb: not simulated yet',
+  );
 });

@@ -7,30 +7,34 @@ const RUN = 'pvesr run --id 100-0 --verbose';
 
 describe('the volumes of a job', () => {
   it('exclude shared storage and disks of other guests', () => {
-    const { run } = pairWithVm();
-    run('pvesm add dir common --path /srv/common --content images --shared 1');
-    run('pvesm alloc vmdata 113 vm-113-disk-0 1G; qm set 100 --scsi1 common:1 --scsi2 vmdata:vm-113-disk-0');
-    expect(run('qm config 100')).toMatch(/scsi1: common:.*\nscsi2: vmdata:vm-113/);
-    expect(run(`${CREATE}; ${RUN}`)).toContain('volumes => vmdata:vm-100-disk-0\n');
+    const { outputOf } = pairWithVm();
+    outputOf('pvesm add dir common --path /srv/common --content images --shared 1');
+    outputOf(
+      'pvesm alloc vmdata 113 vm-113-disk-0 1G; qm set 100 --scsi1 common:1 --scsi2 vmdata:vm-113-disk-0',
+    );
+    expect(outputOf('qm config 100')).toMatch(/scsi1: common:.*\nscsi2: vmdata:vm-113/);
+    expect(outputOf(`${CREATE}; ${RUN}`)).toContain('volumes => vmdata:vm-100-disk-0\n');
   });
 
   it('lose their replica when they get replicate=0', () => {
-    const { run, datasets } = pairWithVm();
-    run(`qm set 100 --scsi1 vmdata:1; ${CREATE}; ${RUN}`);
+    const { outputOf, datasets } = pairWithVm();
+    outputOf(`qm set 100 --scsi1 vmdata:1; ${CREATE}; ${RUN}`);
     expect(datasets('PMX2')).toHaveLength(2);
-    expect(run(`qm set 100 --scsi1 vmdata:vm-100-disk-1,replicate=0; ${RUN}`)).toContain(
+    expect(outputOf(`qm set 100 --scsi1 vmdata:vm-100-disk-1,replicate=0; ${RUN}`)).toContain(
       "(remote_prepare_local_job) 100-0: delete stale volume 'vmdata:vm-100-disk-1'",
     );
     expect(datasets('PMX2')).toEqual(['tank/vm-100-disk-0']);
-    run(`pvesr delete 100-0; ${RUN}`);
-    expect(run('zfs list -t snapshot')).toBe('no datasets available\n');
+    outputOf(`pvesr delete 100-0; ${RUN}`);
+    expect(outputOf('zfs list -t snapshot')).toBe('no datasets available\n');
   });
 
   it('cannot include a bind mount', () => {
-    const { run, addContainer } = pairWithVm();
+    const { outputOf, addContainer } = pairWithVm();
     addContainer();
-    run('mkdir /srv/data; pct set 101 --mp0 /srv/data,mp=/data');
-    expect(run('pvesr create-local-job 101-0 PMX2')).toBe("unable to replicate mountpoint type 'bind'\n");
+    outputOf('mkdir /srv/data; pct set 101 --mp0 /srv/data,mp=/data');
+    expect(outputOf('pvesr create-local-job 101-0 PMX2')).toBe(
+      "unable to replicate mountpoint type 'bind'\n",
+    );
   });
 });
 
@@ -40,44 +44,44 @@ describe('a job', () => {
     ['8.4', false],
     ['7.3', true],
   ] as const)('that is disabled and then deleted on %s stays: %s', (release, stays) => {
-    const { run, wait } = pairWithVm('pair', release);
-    run(`${CREATE}; pvesr disable 100-0; pvesr delete 100-0`);
-    wait(2 * MINUTE_MS);
-    expect(run('pvesr list').includes('100-0')).toBe(stays);
+    const { outputOf, advance } = pairWithVm('pair', release);
+    outputOf(`${CREATE}; pvesr disable 100-0; pvesr delete 100-0`);
+    advance(2 * MINUTE_MS);
+    expect(outputOf('pvesr list').includes('100-0')).toBe(stays);
   });
 
   it('that targets its own node has no status', () => {
-    const { run } = pairWithVm();
-    run(`${CREATE}; sed -i 's/target PMX2/target PMX1/' /etc/pve/replication.cfg`);
-    expect(run('pvesr list')).toContain('100-0');
-    expect(run('pvesr status; pvesh get /nodes/PMX1/replication')).not.toContain('100-0');
+    const { outputOf } = pairWithVm();
+    outputOf(`${CREATE}; sed -i 's/target PMX2/target PMX1/' /etc/pve/replication.cfg`);
+    expect(outputOf('pvesr list')).toContain('100-0');
+    expect(outputOf('pvesr status; pvesh get /nodes/PMX1/replication')).not.toContain('100-0');
   });
 
   it('names the network that it uses', () => {
-    const { run } = pairWithVm();
-    run("echo 'migration: secure,network=192.0.2.0/24' >> /etc/pve/datacenter.cfg");
-    expect(run(`${CREATE}; ${RUN}`)).toContain(
+    const { outputOf } = pairWithVm();
+    outputOf("echo 'migration: secure,network=192.0.2.0/24' >> /etc/pve/datacenter.cfg");
+    expect(outputOf(`${CREATE}; ${RUN}`)).toContain(
       'using secure transmission over 192.0.2.0/24, rate limit: none',
     );
   });
 
   it('follows UTC if its schedule says so', () => {
-    const { run } = pairWithVm();
-    run(`${CREATE} --schedule '21:00 UTC'; ${RUN}`);
-    expect(run('pvesr status')).toContain('2026-03-02_22:00:00');
+    const { outputOf } = pairWithVm();
+    outputOf(`${CREATE} --schedule '21:00 UTC'; ${RUN}`);
+    expect(outputOf('pvesr status')).toContain('2026-03-02_22:00:00');
   });
 
   it('logs its failure, and so does a scheduler without quorum', () => {
-    const { run, wait, fault } = pairWithVm();
-    run('zpool destroy tank', 'PMX2');
-    run(CREATE);
-    wait(2 * MINUTE_MS);
-    expect(run('journalctl -u pvescheduler')).toMatch(
+    const { outputOf, advance, fault } = pairWithVm();
+    outputOf('zpool destroy tank', 'PMX2');
+    outputOf(CREATE);
+    advance(2 * MINUTE_MS);
+    expect(outputOf('journalctl -u pvescheduler')).toMatch(
       /pvescheduler\[\d+\]: 100-0: got unexpected replication job error - command '/,
     );
     fault({ kind: 'power-off', host: 'PMX2' });
-    wait(6 * MINUTE_MS);
-    expect(run('journalctl -u pvescheduler')).toContain(
+    advance(6 * MINUTE_MS);
+    expect(outputOf('journalctl -u pvescheduler')).toContain(
       "replication: cfs-lock 'file-replication_cfg' error: no quorum!",
     );
   });

@@ -4,12 +4,13 @@ import type { ShellWorld } from '#shell/types.ts';
 import type { Simulation } from '#simulator/kernel/simulation.ts';
 import { localJobs } from '#simulator/replication/due.ts';
 import { runOf } from '#simulator/replication/run-state.ts';
-import { power, startPair, type, wait } from '../guests-on-zfs.ts';
+import { openShell } from '../../support/shell.ts';
+import { power, startPair, wait } from '../guests-on-zfs.ts';
 
 /** Creates a running VM on PMX1 with a replication job to PMX2. */
 function replicated(schedule: string): Simulation<ShellWorld> {
   const simulation = startPair();
-  type(simulation, 'PMX1', `pvesr create-local-job 100-0 PMX2 --schedule '${schedule}'`);
+  openShell(simulation).type('PMX1', `pvesr create-local-job 100-0 PMX2 --schedule '${schedule}'`, 3000);
   return simulation;
 }
 
@@ -22,9 +23,9 @@ describe('a replication job', () => {
     const simulation = replicated('*/5');
     wait(simulation, 12);
     const list = 'zfs list -Ht snapshot -o name,guid tank/vm-100-disk-0';
-    const here = type(simulation, 'PMX1', list);
+    const here = openShell(simulation).type('PMX1', list, 3000).text;
     expect(here.match(/__replicate_100-0_\d+__/g)).toHaveLength(1);
-    expect(type(simulation, 'PMX2', list)).toBe(here);
+    expect(openShell(simulation).type('PMX2', list, 3000).text).toBe(here);
   });
 
   it('does not run while pvescheduler is stopped', () => {
@@ -38,7 +39,7 @@ describe('a replication job', () => {
     });
     wait(simulation, 20);
     expect(stateOn(simulation, 'PMX1')?.last_sync).toBe(before);
-    type(simulation, 'PMX1', 'systemctl start pvescheduler');
+    openShell(simulation).type('PMX1', 'systemctl start pvescheduler', 3000);
     wait(simulation, 6);
     expect(stateOn(simulation, 'PMX1')?.last_sync).toBeGreaterThan(before ?? 0);
   });
@@ -54,8 +55,8 @@ describe('a replication job', () => {
         const cutAtMs = simulation.nowMs;
         wait(simulation, 1);
         const move = 'mv /etc/pve/nodes/PMX1/qemu-server/100.conf /etc/pve/nodes/PMX2/qemu-server/';
-        type(simulation, 'PMX2', move);
-        type(simulation, 'PMX2', 'qm start 100');
+        openShell(simulation).type('PMX2', move, 3000);
+        openShell(simulation).type('PMX2', 'qm start 100', 3000);
         wait(simulation, 1);
         const lost = simulation.world.guests.lostData['100']?.[0];
         const syncedMs = syncedS * 1000 - simulation.world.kernel.startEpochMs;
@@ -70,16 +71,16 @@ describe('a replication job', () => {
 
   it('reverses direction after a failover, and overwrites the unreplicated data on the old node', () => {
     const simulation = replicated('*/2');
-    type(simulation, 'PMX1', 'ha-manager add vm:100');
+    openShell(simulation).type('PMX1', 'ha-manager add vm:100', 3000);
     wait(simulation, 6);
     power(simulation, 'PMX1', 'off');
     wait(simulation, 5);
     power(simulation, 'PMX1', 'on');
     wait(simulation, 12);
-    expect(type(simulation, 'PMX2', 'pvesr list')).toContain('local/PMX1');
+    expect(openShell(simulation).type('PMX2', 'pvesr list', 3000).text).toContain('local/PMX1');
     expect(stateOn(simulation, 'PMX2')?.fail_count).toBe(0);
     const readHeartbeats = 'dd if=/dev/zvol/tank/vm-100-disk-0 bs=1M count=1 2>/dev/null | head -1';
-    expect(type(simulation, 'PMX1', readHeartbeats)).toMatch(/^\d+$/m);
+    expect(openShell(simulation).type('PMX1', readHeartbeats, 3000).text).toMatch(/^\d+$/m);
     expect(
       runOf(simulation.world, 'PMX2', '100-0')?.lines.some(({ text }) => text.startsWith('incremental')),
     ).toBe(true);
@@ -87,7 +88,7 @@ describe('a replication job', () => {
 
   it('has no last sync after a failover to a node that ran the guest earlier', () => {
     const simulation = replicated('*/2');
-    type(simulation, 'PMX1', 'ha-manager add vm:100');
+    openShell(simulation).type('PMX1', 'ha-manager add vm:100', 3000);
     wait(simulation, 3);
     power(simulation, 'PMX1', 'off');
     wait(simulation, 5);
@@ -95,13 +96,13 @@ describe('a replication job', () => {
     wait(simulation, 8);
     power(simulation, 'PMX2', 'off');
     wait(simulation, 5);
-    expect(type(simulation, 'PMX1', 'pvesr status')).toMatch(/local\/PMX2 +- /);
+    expect(openShell(simulation).type('PMX1', 'pvesr status', 3000).text).toMatch(/local\/PMX2 +- /);
   });
 
   it('is tried again 5, 10, 15 and 30 minutes after a failure', () => {
     const simulation = replicated('*/1');
     wait(simulation, 2);
-    type(simulation, 'PMX2', 'zpool destroy tank');
+    openShell(simulation).type('PMX2', 'zpool destroy tank', 3000);
     wait(simulation, 2);
     const tries: number[] = [];
     for (let minute = 0; minute < 100; minute++) {
@@ -120,7 +121,7 @@ describe('a replication job', () => {
     wait(simulation, 12);
     const before = stateOn(simulation, 'PMX1');
     expect(before?.fail_count).toBe(1);
-    expect(type(simulation, 'PMX1', 'pvesr status')).toMatch(/local\/PMX2 +\S+ +- /);
+    expect(openShell(simulation).type('PMX1', 'pvesr status', 3000).text).toMatch(/local\/PMX2 +\S+ +- /);
     power(simulation, 'PMX2', 'on');
     wait(simulation, 8);
     expect(stateOn(simulation, 'PMX1')).toMatchObject({ fail_count: 0 });
@@ -135,7 +136,7 @@ describe('a replication job', () => {
     const last = stateOn(simulation, 'PMX1')?.last_try;
     wait(simulation, 5);
     expect(stateOn(simulation, 'PMX1')?.last_try).toBe(last);
-    expect(type(simulation, 'PMX1', 'pvesr status')).toBe(
+    expect(openShell(simulation).type('PMX1', 'pvesr status', 3000).text).toBe(
       "cfs-lock 'file-replication_cfg' error: no quorum!\n",
     );
   });
@@ -143,10 +144,10 @@ describe('a replication job', () => {
   it('removes its replicas and snapshots when it is deleted', () => {
     const simulation = replicated('*/1');
     wait(simulation, 2);
-    type(simulation, 'PMX1', 'pvesr delete 100-0');
+    openShell(simulation).type('PMX1', 'pvesr delete 100-0', 3000);
     wait(simulation, 2);
-    expect(type(simulation, 'PMX2', 'zfs list -H -o name')).toBe('tank\n');
-    expect(type(simulation, 'PMX1', 'zfs list -Ht snapshot')).toBe('');
-    expect(type(simulation, 'PMX1', 'cat /etc/pve/replication.cfg')).toBe('');
+    expect(openShell(simulation).type('PMX2', 'zfs list -H -o name', 3000).text).toBe('tank\n');
+    expect(openShell(simulation).type('PMX1', 'zfs list -Ht snapshot', 3000).text).toBe('');
+    expect(openShell(simulation).type('PMX1', 'cat /etc/pve/replication.cfg', 3000).text).toBe('');
   });
 });

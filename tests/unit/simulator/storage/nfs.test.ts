@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { answersOn } from '#course/exercise/facts/cluster.ts';
 import { simulationOf } from '#course/start/simulation.ts';
 import { clusterView } from '#widgets/workbench/picture/model/cluster.ts';
-import { play } from '../../shell/damage/play.ts';
+import { openShell } from '../../support/shell.ts';
 import { NAS_START } from './nas-start.ts';
 
-const played = (script: string) => play(simulationOf(NAS_START), script);
+const played = (script: string) => openShell(simulationOf(NAS_START)).play(script).simulation;
 
 describe('guests on an NFS storage', () => {
   it.each([
@@ -50,7 +50,7 @@ describe('guests on an NFS storage', () => {
     const guest = () => simulation.world.guests.running.PMX1?.[100];
     const pid = guest()?.pid;
     expect(guest()?.isHanging).toBe(true);
-    play(simulation, `@ fault ${repair}\n@ advance 2m`);
+    openShell(simulation).play(`@ fault ${repair}\n@ advance 2m`);
     expect(guest()?.pid).toBe(pid);
     expect(answersOn(simulation.world, 'PMX1', '100')).toBe(true);
     expect(simulation.world.guests.lostData).toEqual({});

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { nodeSpans } from '#simulator/story/node-spans.ts';
-import { terminalOf } from '../../shell/programs/pvecm-terminal.ts';
+import { openShell } from '../../support/shell.ts';
 
 const states = (spans: ReturnType<typeof nodeSpans>) => spans.map(({ state }) => state);
 
 describe('the state history of a node', () => {
   it('is quorate, off, boots and is quorate again around a power cut', () => {
-    const { world, fault, wait } = terminalOf('trio');
-    wait(60_000);
+    const { world, fault, advance } = openShell('trio');
+    advance(60_000);
     const cutMs = world.kernel.nowMs;
     fault({ kind: 'power-off', host: 'PMX1' });
-    wait(60_000);
+    advance(60_000);
     const backMs = world.kernel.nowMs;
     fault({ kind: 'power-on', host: 'PMX1' });
-    wait(120_000);
+    advance(120_000);
     const spans = nodeSpans(world, 'PMX1');
     expect(states(spans)).toEqual(['boots', 'quorate', 'off', 'boots', 'quorate']);
     expect(spans[2]).toEqual({ state: 'off', sinceMs: cutMs, untilAtMs: backMs });
@@ -23,15 +23,15 @@ describe('the state history of a node', () => {
   });
 
   it('ends as blocked without a majority', () => {
-    const { world, fault, wait } = terminalOf('pair');
+    const { world, fault, advance } = openShell('pair');
     fault({ kind: 'power-off', host: 'PMX2' });
-    wait(30_000);
+    advance(30_000);
     expect(states(nodeSpans(world, 'PMX1')).at(-1)).toBe('blocked');
   });
 
   it('ends as up on a standalone node', () => {
-    const { world, wait } = terminalOf('empty-pair');
-    wait(1000);
+    const { world, advance } = openShell('empty-pair');
+    advance(1000);
     expect(states(nodeSpans(world, 'PMX1'))).toEqual(['boots', 'up']);
   });
 });

@@ -8,6 +8,7 @@ import { type PresetName, presets } from '#simulator/scenarios/presets.ts';
 import { outagesOf } from '#simulator/story/outages.ts';
 import type { StepKind, StoryStep } from '#simulator/story/step.ts';
 import { type Story, storiesOf, storyOfGuest } from '#simulator/story/stories.ts';
+import { openShell } from '../../support/shell.ts';
 
 /** A cluster with guest 100, an HA resource, running on `node`. */
 function cluster(preset: PresetName, node: string): Simulation<ShellWorld> {
@@ -35,8 +36,7 @@ function wait(simulation: Simulation<ShellWorld>, seconds: number): Story {
 }
 
 function type(simulation: Simulation<ShellWorld>, host: string, text: string, seconds: number): Story {
-  simulation.apply({ kind: 'shell.open', session: host, host });
-  simulation.apply({ kind: 'shell.line', session: host, text });
+  openShell(simulation).type(host, text);
   return wait(simulation, seconds);
 }
 

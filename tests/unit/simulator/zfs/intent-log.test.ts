@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../../shell/programs/system/console.ts';
+import { openShell } from '../../support/shell.ts';
 
 /**
  * Writes a line per second to datasets with sync=standard and sync=always, cuts the power, and counts the surviving
  * lines.
  */
 function linesAfterCrash(seconds: number): Record<'standard' | 'always', number> {
-  const node = new Console();
+  const node = openShell();
   node.run('PMX1', 'zpool create tank mirror nvme-A nvme-B');
   node.run('PMX1', 'zfs create tank/standard; zfs create -o sync=always tank/always');
   const note = 'date +%s | tee -a /tank/standard/log >> /tank/always/log';

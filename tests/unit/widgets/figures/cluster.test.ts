@@ -1,7 +1,7 @@
 /** The figures that introduce a cluster, beside the full simulator. */
 import { expect, it } from 'vitest';
 import { FIGURES } from '#widgets/figures/cluster/ClusterFigures.tsx';
-import { Console } from '../../shell/programs/system/console.ts';
+import { openShell } from '../../support/shell.ts';
 import { frameOf, restAfter, textsIn } from './frames.ts';
 
 const NODES = ['PMX1', 'PMX2'];
@@ -16,14 +16,14 @@ it.each([
   ['empty-pair', []],
   ['pair', ['join']],
 ])('lists the shop in as many web interfaces as the simulated %s', (scenario, actions) => {
-  const lab = new Console(scenario);
+  const lab = openShell(scenario);
   lab.run('PMX1', CREATE_SHOP);
   const listing = nodesWith(lab, 'pvesh get /cluster/resources --type vm', 'qemu/100');
   expect(countOf(shownAfter('join', ...actions), 'VM\u00a0100')).toBe(listing.length);
 });
 
 it('shows a new user on the nodes that have her in the simulator', () => {
-  const lab = new Console('pair');
+  const lab = openShell('pair');
   const holders = () => nodesWith(lab, 'cat /etc/pve/user.cfg', 'support').length;
   expect(countOf(shownAfter('configuration'), 'user')).toBe(holders());
   lab.run('PMX2', 'pveum user add support@pve');
@@ -31,7 +31,7 @@ it('shows a new user on the nodes that have her in the simulator', () => {
 });
 
 it('leaves PMX2 with the settings and without the disk once PMX1 is off, as the simulator does', () => {
-  const lab = new Console('pair');
+  const lab = openShell('pair');
   lab.run('PMX1', CREATE_SHOP);
   expect(nodesWith(lab, 'pvesm list local', 'vm-100-disk')).toEqual(['PMX1']);
   lab.fault({ kind: 'power-off', host: 'PMX1' });
@@ -44,7 +44,7 @@ it('leaves PMX2 with the settings and without the disk once PMX1 is off, as the 
 });
 
 it('shares the setting that names a new bridge, but not the bridge, as the simulator does', () => {
-  const lab = new Console('pair');
+  const lab = openShell('pair');
   lab.run('PMX1', 'qm create 100');
   expect(shownAfter('bridge').join()).not.toContain('vmbr1');
   for (const line of ['auto vmbr1', 'iface vmbr1 inet manual', '  bridge-ports none'])

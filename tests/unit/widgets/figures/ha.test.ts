@@ -3,10 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { locateGuest } from '#simulator/guests/config.ts';
 import { isAnswering } from '#simulator/guests/heartbeat.ts';
 import { FIGURES } from '#widgets/figures/ha/HaFigures.tsx';
-import { power, startPair, type, wait } from '../../simulator/guests-on-zfs.ts';
+import { power, startPair, wait } from '../../simulator/guests-on-zfs.ts';
+import { openShell } from '../../support/shell.ts';
 import { frameOf, reachableMoments, restAfter, textsIn } from './frames.ts';
 
-const command = (line) => (simulation) => type(simulation, 'PMX1', line);
+const command = (line) => (simulation) => openShell(simulation).type('PMX1', line, 3000).text;
 
 /** What each of the reader's actions, and each figure's setup, does to the simulated cluster. */
 const STEPS = {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { FIGURES as LIMITS } from '#widgets/figures/pool/LimitFigures.tsx';
 import { FIGURES as POOLS } from '#widgets/figures/pool/PoolFigures.tsx';
 import { momentWith } from '#widgets/ui/live-figure/time.ts';
-import { play } from '../../shell/damage/play.ts';
+import { openShell } from '../../support/shell.ts';
 import { frameOf, restAfter, textsIn } from './frames.ts';
 
 const TANK = 'PMX1# zpool create tank mirror sda sdb mirror sdc sdd';
@@ -11,9 +11,9 @@ const lastOutput = ({ world }) => world.output.map(({ text }) => text).join('');
 
 /** ZFS lets a disk go offline only if the pool can do without it. */
 const canDoWithout = (script, disks) =>
-  !lastOutput(play('pair', script, ...disks.map((disk) => `PMX1# zpool offline tank ${disk}`))).includes(
-    'no valid replicas',
-  );
+  !lastOutput(
+    openShell('pair').play(script, ...disks.map((disk) => `PMX1# zpool offline tank ${disk}`)).simulation,
+  ).includes('no valid replicas');
 
 it.each([
   ['sda', 'sdb'],
@@ -32,7 +32,7 @@ it.each([
 describe('the colleague’s disk', () => {
   it('is refused alone, as in the simulator', () => {
     expect(textsIn(frameAfter(LIMITS.grow, 'add'))).toContain('refused');
-    play('pair', TANK, "PMX1# zpool add tank sde\n=> use '-f' to override");
+    openShell('pair').play(TANK, "PMX1# zpool add tank sde\n=> use '-f' to override");
   });
 
   it.each([
@@ -54,9 +54,8 @@ describe('the colleague’s disk', () => {
 it('a mirror can be removed only from the pool without a RAIDZ, as in the simulator', () => {
   const notes = LIMITS.shrink.stills.map((moment) => textsIn(frameOf(LIMITS.shrink, moment)).at(-1));
   expect(notes).toEqual(['mirror-1 removed', 'mirror-1 cannot be removed']);
-  play('pair', TANK, 'PMX1# zpool remove tank mirror-1\n!> cannot');
-  play(
-    'pair',
+  openShell('pair').play(TANK, 'PMX1# zpool remove tank mirror-1\n!> cannot');
+  openShell('pair').play(
     'PMX1# zpool create -f tank raidz1 sda sdb sde mirror sdc sdd\nPMX1# zpool remove tank mirror-1\n=> cannot remove',
   );
 });

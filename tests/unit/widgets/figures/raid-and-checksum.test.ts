@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { FIGURES as ZFS } from '#widgets/figures/raid-and-checksum/ChecksumFigures.tsx';
 import { FIGURES as RAID } from '#widgets/figures/raid-and-checksum/RaidFigures.tsx';
-import { play } from '../../shell/damage/play.ts';
+import { openShell } from '../../support/shell.ts';
 import { frameOf, restAfter, stopsFrom, textsIn } from './frames.ts';
 
 const frameAfter = (figure, ...actions) => frameOf(figure, restAfter(figure, ...actions));
@@ -65,15 +65,12 @@ it.each([
   [['fail'], false],
   [['fail', 'scrub', 'fail'], true],
 ])('after %j, the invoices survive in the figure as in the simulator: %s', (actions, survives) => {
-  play(
-    'pair',
-    `PMX1# zpool create tank mirror sda sdb
+  openShell('pair').play(`PMX1# zpool create tank mirror sda sdb
     PMX1# dd if=/dev/urandom of=/tank/invoices bs=1M count=64; zpool sync tank
     PMX1# dd if=/dev/urandom of=/dev/sda bs=1M count=400 seek=20 conv=notrunc
     ${actions.includes('scrub') ? 'PMX1# zpool scrub -w tank' : ''}
     PMX1# zpool offline tank sdb; zpool scrub -w tank; zpool status tank
-    ${survives ? '=>' : '!>'} No known data errors`,
-  );
+    ${survives ? '=>' : '!>'} No known data errors`);
   expect(frameAfter(ZFS.scrub, ...actions).result).toBe(
     survives ? 'Nothing is lost.' : 'The invoices are lost.',
   );

@@ -3,8 +3,9 @@
 import { describe, expect, it } from 'vitest';
 import { localJobs } from '#simulator/replication/due.ts';
 import { FIGURES } from '#widgets/figures/replication/ReplicationFigures.tsx';
-import { startPair, type, wait } from '../../simulator/guests-on-zfs.ts';
+import { startPair, wait } from '../../simulator/guests-on-zfs.ts';
 import { htmlIn } from '../../support/language.ts';
+import { openShell } from '../../support/shell.ts';
 import { frameOf, restAfter, stopsFrom, textsIn, withAction } from './frames.ts';
 
 const START = { time: 0, actions: [] };
@@ -60,7 +61,7 @@ describe('the figure on failed runs', () => {
   it('fails its runs when the simulator does, and keeps the same replica', () => {
     const simulation = startPair();
     const state = () => localJobs(simulation.world, 'PMX1')[0].state;
-    type(simulation, 'PMX1', "pvesr create-local-job 100-0 PMX2 --schedule '*/5'");
+    openShell(simulation).type('PMX1', "pvesr create-local-job 100-0 PMX2 --schedule '*/5'", 3000);
     wait(simulation, 7);
     const syncedS = state().last_sync;
     simulation.apply({ kind: 'hardware.fault', fault: { kind: 'unplug', host: 'PMX1', nic: 'eno1' } });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { FIGURES } from '#widgets/figures/snapshot/SnapshotFigures.tsx';
 import { transfersIn } from '#widgets/figures/snapshot/transfers.ts';
-import { play } from '../../shell/damage/play.ts';
+import { openShell } from '../../support/shell.ts';
 import { frameOf, restAfter, textsIn } from './frames.ts';
 
 const frameAfter = (figure, ...actions) => frameOf(figure, restAfter(figure, ...actions));
@@ -39,13 +39,12 @@ describe('a snapshot', () => {
     expect(frameAfter(FIGURES.snapshot, 'snapshot', 'attack', 'rollback').result).toContain(
       'order 6 is missing',
     );
-    play(
+    openShell(
       'pair',
-      `PMX1# zpool create tank mirror sda sdb; echo 1-5 > /tank/orders; zfs snapshot tank@before
+    ).play(`PMX1# zpool create tank mirror sda sdb; echo 1-5 > /tank/orders; zfs snapshot tank@before
       PMX1# echo 1-6 > /tank/orders; echo encrypted > /tank/orders
       PMX1# zfs rollback tank@before; cat /tank/orders
-      => 1-5`,
-    );
+      => 1-5`);
   });
 });
 

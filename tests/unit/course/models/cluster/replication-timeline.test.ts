@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { lossAt, replicaAge, replicationRuns } from '#course/models/cluster/replication-timeline.ts';
 import { localJobs } from '#simulator/replication/due.ts';
-import { startPair, type, wait } from '../../../simulator/guests-on-zfs.ts';
+import { startPair, wait } from '../../../simulator/guests-on-zfs.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const HOUR_S = 3600;
 /** Every five minutes, 20 s for each run. */
@@ -38,14 +39,14 @@ describe('the replication timeline', () => {
   it('retries at the same times as the simulated scheduler', () => {
     const simulation = startPair();
     const state = () => localJobs(simulation.world, 'PMX1')[0]?.state;
-    type(simulation, 'PMX1', "pvesr create-local-job 100-0 PMX2 --schedule '*/5'");
+    openShell(simulation).type('PMX1', "pvesr create-local-job 100-0 PMX2 --schedule '*/5'", 3000);
     wait(simulation, 7);
     const zeroS = state()?.last_sync ?? 0;
-    type(simulation, 'PMX2', 'zfs set quota=$(zfs get -Hpo value used tank) tank');
+    openShell(simulation).type('PMX2', 'zfs set quota=$(zfs get -Hpo value used tank) tank', 3000);
     const tries = new Map<number, number | undefined>();
     for (let minute = 0; minute < 76; minute++) {
       tries.set(Math.floor(((state()?.last_try ?? 0) - zeroS) / 60), state()?.fail_count);
-      if (state()?.fail_count === 4) type(simulation, 'PMX2', 'zfs set quota=none tank');
+      if (state()?.fail_count === 4) openShell(simulation).type('PMX2', 'zfs set quota=none tank', 3000);
       wait(simulation, 1);
     }
     const runs = replicationRuns({ ...job, writeMbPerS: 0, failedRuns: 4, failingFromS: 1 }, 71 * 60).slice(

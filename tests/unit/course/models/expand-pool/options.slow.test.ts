@@ -16,8 +16,8 @@ import { fromRows, type VdevRow } from '#course/models/pool-setup/rows.ts';
 import { zfsSandboxName } from '#simulator/scenarios/zfs-sandbox-name.ts';
 import { listedBytes } from '#simulator/zfs/planner/space.ts';
 import { sandboxStart } from '#widgets/explorables/zfs/expand-pool/Details.tsx';
-import { Console } from '../../../shell/programs/system/console.ts';
 import { quota } from '../../../support/quota.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
 const HOST = 'PMX1';
 type Shape = Omit<VdevRow, 'sizes'>;
@@ -67,9 +67,9 @@ const games = fc
   });
 
 /** A node with the disks of `next`, and the pool with its data after the moves of `game`. */
-function shellWith(game: Game, next: Game): Console {
+function shellWith(game: Game, next: Game): Shell {
   const { bench, lines } = sandboxStart(next);
-  const shell = new Console(zfsSandboxName('pair', bench));
+  const shell = openShell(zfsSandboxName('pair', bench));
   const { history, conditions } = replayGame(game);
   const earlier = planScript({ pool: 'tank', version: game.version }, history.flatMap(stepsOf));
   const reserve = `zfs create -o reservation=${conditions.usedBytes} tank/data`;
@@ -77,12 +77,12 @@ function shellWith(game: Game, next: Game): Console {
   return shell;
 }
 
-function spaceIn(shell: Console): number {
+function spaceIn(shell: Shell): number {
   const [used, available] = shell.run(HOST, 'zfs list -Hp -o used,avail tank').text.split('\t').map(Number);
   return used + available;
 }
 
-function stateWithout(shell: Console, disks: readonly string[]): string {
+function stateWithout(shell: Shell, disks: readonly string[]): string {
   for (const disk of disks) shell.fault({ kind: 'pull-disk', host: HOST, disk });
   shell.advance(10_000);
   return /state: (\w+)/.exec(shell.run(HOST, 'zpool status tank').text)?.[1];
@@ -92,7 +92,7 @@ function expectOption(game: Game, option): void {
   const { pool: before, conditions } = replayGame(game);
   const { vdevs } = replayGame(option.next).pool;
   const script = planScript(option.plan.task, option.plan.answer.steps);
-  const run = (): Console => {
+  const run = (): Shell => {
     const shell = shellWith(game, option.next);
     expect(shell.run(HOST, script), script.join('\n')).toMatchObject({ text: '', exitCode: 0 });
     shell.advance(10_000);

@@ -7,7 +7,7 @@ import { zfsSandboxName } from '#simulator/scenarios/zfs-sandbox-name.ts';
 import { vdevName } from '#simulator/zfs/planner/format.ts';
 import { sandboxStart } from '#widgets/explorables/zfs/expand-pool/Details.tsx';
 import { testSeed } from '../../../../seed.ts';
-import { Console } from '../../../shell/programs/system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 import { removalPools } from './removal-pools.ts';
 
 const HOST = 'PMX1';
@@ -28,11 +28,11 @@ function canHave(game: Game, trouble: Game['trouble']): boolean {
   return trouble === 'none' || removalOf(game, vdevName(first)).ok;
 }
 
-function shellWith(game: Game): Console {
+function shellWith(game: Game): Shell {
   const { bench, lines } = sandboxStart(game);
   const { pool, conditions } = replayGame(game);
   const [first] = pool.vdevs;
-  const shell = new Console(zfsSandboxName('pair', bench));
+  const shell = openShell(zfsSandboxName('pair', bench));
   const run = (...commands: string[]) => expect(shell.run(HOST, commands).text, commands.join('; ')).toBe('');
   run(...lines, `zfs create -o reservation=${conditions.usedBytes} tank/data`);
   // A disk falls behind only once something is written, and a removal takes time only if there is data to copy.

@@ -21,8 +21,8 @@ import { pathName, vdevName } from '#simulator/zfs/vdev/names.ts';
 import { leavesOf, liveTopLevels } from '#simulator/zfs/vdev/tree.ts';
 import { poolSetupCommands } from '#widgets/workbench/terminal/pool-commands.ts';
 import { testSeed } from '../../../../seed.ts';
-import { Console } from '../../../shell/programs/system/console.ts';
 import { quota } from '../../../support/quota.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 import { possibleMoves } from './moves.ts';
 import { GAME_VERSIONS, games, gestures, playGestures } from './random-play.ts';
 import { SOLUTIONS } from './solutions.ts';
@@ -32,12 +32,12 @@ const HOST = 'PMX1';
 const vdevNamed = (pool: Pool, name: string) =>
   vdevOfDisk(pool, name) ?? pool.vdevs.find((vdev) => plannedName(vdev) === name);
 
-function shellWith(game: Game): Console {
+function shellWith(game: Game): Shell {
   const { pool, conditions } = replayGame(game);
   const disks = allDisks(pool)
     .sort(byName)
     .map(({ sizeBytes }) => sizeBytes);
-  const shell = new Console(zfsSandboxName('pair', { version: game.version, disks }));
+  const shell = openShell(zfsSandboxName('pair', { version: game.version, disks }));
   const create = poolSetupCommands(
     'tank',
     pool.vdevs.map((vdev) => ({ ...vdev, purpose: purposeOf(vdev) })),
@@ -47,7 +47,7 @@ function shellWith(game: Game): Console {
   return shell;
 }
 
-function expectSamePool(shell: Console, { vdevs }: Pool): void {
+function expectSamePool(shell: Shell, { vdevs }: Pool): void {
   const pool = poolByName(shell.world, HOST, 'tank');
   const actual = [
     ...liveTopLevels(pool).map(({ vdev, id, allocationClass }) => [
@@ -81,7 +81,7 @@ function outcomesOf(pool: Pool, failed: readonly string[]): string[] {
 }
 
 /** Pulls disks one by one, and compares the pool's state and the spares that step in. */
-function expectSameFailure(shell: Console, pool: Pool, failed: readonly string[]): void {
+function expectSameFailure(shell: Shell, pool: Pool, failed: readonly string[]): void {
   for (const disk of failed) {
     shell.fault({ kind: 'pull-disk', host: HOST, disk });
     shell.advance(10);

@@ -4,7 +4,6 @@ import { runSync } from '#course/base/task.ts';
 import { openCluster } from '#course/how-to/clusters.ts';
 import { harmsSince } from '#course/how-to/run-variant.ts';
 import { copyOf, runFrom } from '#course/judge/baseline.ts';
-import { playLine } from '#course/script/play.ts';
 import { hideSetup } from '#course/start/hide-setup.ts';
 import { playSetup } from '#course/start/setup.ts';
 import type { GuestSpec } from '#course/start/start.ts';
@@ -15,28 +14,11 @@ import { localJobs } from '#simulator/replication/due.ts';
 import { zfsSandboxName } from '#simulator/scenarios/zfs-sandbox-name.ts';
 import { runContext } from '#site/how-to/files.ts';
 import type { ZfsSandboxStart } from '#widgets/workbench/scene/zfs-sandbox-link.ts';
+import { openShell } from '../../../support/shell.ts';
 
 type Run = Simulation<ShellWorld>;
 
 const { wording } = runContext();
-const STEP_MS = 1000;
-const LIMIT_MS = 3_600_000;
-
-/** Sends all lines to the terminal at once, and returns its output when the last command has ended. */
-export function paste(run: Run, host: string, lines: readonly string[]): string {
-  playLine(run, { kind: 'command', host, text: ':' }, { session: host });
-  const from = run.world.output.length;
-  for (const text of lines) run.apply({ kind: 'shell.line', session: host, text });
-  for (let ms = 0; run.world.shell.sessions[host]?.mode === 'busy'; ms += STEP_MS) {
-    if (ms > LIMIT_MS) throw new Error(`These commands do not end: ${lines.join('\n')}`);
-    run.apply({ kind: 'advance', ms: STEP_MS });
-  }
-  return run.world.output
-    .slice(from)
-    .filter(({ session, stream }) => session === host && (stream === 'stdout' || stream === 'stderr'))
-    .map(({ text }) => text)
-    .join('');
-}
 
 /** Continues from this World, and lists on request the ids of the harms done since. */
 export function watchHarms(world: ShellWorld): { readonly run: Run; readonly harms: () => string[] } {
@@ -95,7 +77,7 @@ export class WorkingCluster {
   }
 
   paste(lines: readonly string[]): string {
-    return paste(this.run, 'PMX1', lines);
+    return openShell(this.run).paste('PMX1', lines).text;
   }
 
   /** Expects exactly these harms, every guest on its node, and a successful new run of every replication job. */

@@ -9,8 +9,9 @@ import { LANGUAGES } from '#i18n/language.ts';
 import { PlanAnswer } from '#widgets/explorables/zfs/expand-pool/PlanAnswer.tsx';
 import { htmlIn } from '../../../support/language.ts';
 import { viewOf } from '../expand-pool/planned.ts';
-import { paste, WorkingCluster } from './cluster.ts';
+import { WorkingCluster } from './cluster.ts';
 import { copiedLines, MORE_PARITY, plannerSandboxStart } from './planner.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const CREATE = copiedLines(viewOf(MORE_PARITY));
 const ADD_STORAGE = 'pvesm add zfspool moved --pool tank2';
@@ -35,7 +36,7 @@ const WITH_HELPERS: PlanRequest = {
 
 function withNewStorage(ha: boolean): WorkingCluster {
   const cluster = new WorkingCluster(plannerSandboxStart(MORE_PARITY), ha);
-  expect(paste(cluster.run, 'PMX2', ['zpool create tank2 mirror sdc sdd'])).toBe('');
+  expect(openShell(cluster.run).paste('PMX2', ['zpool create tank2 mirror sdc sdd']).text).toBe('');
   expect(cluster.paste([...CREATE, ADD_STORAGE])).toBe('');
   return cluster;
 }

@@ -6,8 +6,8 @@ import { CASE_SOURCES } from '#course/quiz/pictures/sources.ts';
 import { startSimulation } from '#shell/simulation.ts';
 import { zfsSandboxName } from '#simulator/scenarios/zfs-sandbox-name.ts';
 import { pictureEntries } from '#site/quizzes/pictures.ts';
-import { paste } from '../../models/pasted/cluster.ts';
 import { bankCases } from './cases.ts';
+import { openShell } from '../../../support/shell.ts';
 
 export const TB = 1e12;
 export const diskName = (slot) => `sd${String.fromCharCode(97 + slot)}`;
@@ -42,7 +42,7 @@ export class ZfsHost {
   }
 
   run(line) {
-    return paste(this.simulation, 'PMX1', [line]);
+    return openShell(this.simulation).paste('PMX1', [line]).text;
   }
 
   succeeds(line) {

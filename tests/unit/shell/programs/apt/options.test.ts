@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
-function withQnetd(): Console {
-  const on = new Console('empty-pair');
+function withQnetd(): Shell {
+  const on = openShell('empty-pair');
   on.run('zeuge', 'apt install -y corosync-qnetd');
   return on;
 }
 
-const hasStore = (on: Console): boolean => on.run('zeuge', 'ls /etc/corosync/qnetd/nssdb').exitCode === 0;
+const hasStore = (on: Shell): boolean => on.run('zeuge', 'ls /etc/corosync/qnetd/nssdb').exitCode === 0;
 
 describe('reinstalling a package', () => {
   it.each([
@@ -33,7 +33,7 @@ describe('reinstalling a package', () => {
   });
 
   it('is not simulated for a package that the simulated archive lacks', () => {
-    expect(new Console('pair').run('PMX1', 'apt reinstall pve-manager').text).toContain('not simulated');
+    expect(openShell('pair').run('PMX1', 'apt reinstall pve-manager').text).toContain('not simulated');
   });
 });
 
@@ -61,13 +61,13 @@ describe('the options of apt', () => {
   });
 
   it('-qq asks nothing and leaves only the messages of dpkg', () => {
-    const { text, exitCode } = new Console('empty-pair').run('zeuge', 'apt-get -qq install corosync-qnetd');
+    const { text, exitCode } = openShell('empty-pair').run('zeuge', 'apt-get -qq install corosync-qnetd');
     expect(exitCode).toBe(0);
     expect(text).toMatch(/^Selecting previously unselected package/);
   });
 
   it('upgrade installs the packages that it is given', () => {
-    const on = new Console('empty-pair');
+    const on = openShell('empty-pair');
     on.run('zeuge', 'apt upgrade -y corosync-qnetd');
     expect(on.world.os.zeuge?.packages['corosync-qnetd']).toBeDefined();
   });
@@ -78,7 +78,7 @@ describe('the options of apt', () => {
     ['update -s', "option 's' [from -s] is not understood"],
     ['update corosync', 'The update command takes no arguments'],
   ])('refuses "%s"', (words, message) => {
-    const { text, exitCode } = new Console('empty-pair').run('zeuge', `apt ${words}`);
+    const { text, exitCode } = openShell('empty-pair').run('zeuge', `apt ${words}`);
     expect(text).toContain(message);
     expect(exitCode).toBe(100);
   });

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { unlistedNote } from '#shell/not-simulated.ts';
 import { aptSize, nameBlock } from '#shell/programs/apt/apt-text.ts';
 import { planAutoremove, planInstall, planRemoval } from '#shell/programs/apt/package-plan.ts';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 describe('apt install', () => {
   it('shows its plan, asks for confirmation, and installs the dependencies too', () => {
-    const on = new Console('empty-pair');
+    const on = openShell('empty-pair');
     const plan = on.run('zeuge', 'apt install corosync-qnetd');
     expect(plan.text).toBe(
       'Installing:\n  corosync-qnetd\n\nInstalling dependencies:\n  libnspr4  libnss3  libnss3-tools\n\n' +
@@ -32,7 +32,7 @@ describe('apt install', () => {
   });
 
   it('leaves the qdevice daemon off', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     const { text } = on.run('PMX1', 'apt install -y corosync-qdevice');
     expect(text).toContain('corosync-qdevice.service is a disabled or a static unit, not starting it.\n');
     expect(text).not.toContain('libnspr4');
@@ -40,7 +40,7 @@ describe('apt install', () => {
   });
 
   it('changes nothing after a no, and nothing when simulating', () => {
-    const on = new Console('empty-pair');
+    const on = openShell('empty-pair');
     expect(on.run('zeuge', ['apt install corosync-qnetd', 'n'])).toMatchObject({ exitCode: 1 });
     expect(on.shown('zeuge')).toMatch(/Abort\.\n$/);
     expect(on.run('zeuge', 'apt install -s corosync-qnetd').exitCode).toBe(0);
@@ -48,7 +48,7 @@ describe('apt install', () => {
   });
 
   it('does not ask when nothing more is installed than was named', () => {
-    const on = new Console('empty-pair');
+    const on = openShell('empty-pair');
     expect(on.run('PMX1', 'apt install libnss3-tools')).toMatchObject({ exitCode: 0, mode: 'prompt' });
     expect(on.run('PMX1', 'apt install libnss3-tools').text).toBe(
       'libnss3-tools is already the newest version (2:3.110-1).\n' +
@@ -57,7 +57,7 @@ describe('apt install', () => {
   });
 
   it('cannot download without internet access', () => {
-    const on = new Console('empty-pair');
+    const on = openShell('empty-pair');
     on.fault({ kind: 'unplug', host: 'zeuge', nic: 'eno1' });
     const { text, exitCode } = on.run('zeuge', 'apt install -y corosync-qnetd');
     expect(exitCode).toBe(100);
@@ -70,7 +70,7 @@ describe('apt install', () => {
   });
 
   it('warns in a pipe', () => {
-    const { text } = new Console('empty-pair').run('zeuge', 'apt list --installed | cat');
+    const { text } = openShell('empty-pair').run('zeuge', 'apt list --installed | cat');
     expect(text).toContain('WARNING: apt does not have a stable CLI interface. Use with caution in scripts.');
   });
 
@@ -95,13 +95,13 @@ describe('apt install', () => {
     ],
     ['apt upgrade', 'Summary:\n  Upgrading: 0, Installing: 0, Removing: 0, Not Upgrading: 0\n', 0],
   ])('%s', (line, text, exitCode) => {
-    expect(new Console('empty-pair').run('zeuge', line)).toMatchObject({ text, exitCode });
+    expect(openShell('empty-pair').run('zeuge', line)).toMatchObject({ text, exitCode });
   });
 });
 
 describe('apt-get', () => {
   it('uses its classic output format', () => {
-    const on = new Console('empty-pair');
+    const on = openShell('empty-pair');
     const plan = on.run('zeuge', 'apt-get install corosync-qnetd');
     expect(plan.prompt).toBe('Do you want to continue? [Y/n] ');
     expect(plan.text).toContain(
@@ -116,7 +116,7 @@ describe('apt-get', () => {
 
 describe('apt remove', () => {
   it('stops the service and lists unneeded dependencies, which autoremove removes', () => {
-    const on = new Console('empty-pair');
+    const on = openShell('empty-pair');
     on.run('zeuge', 'apt install -y corosync-qnetd');
     const plan = on.run('zeuge', 'apt remove corosync-qnetd');
     expect(plan.text).toContain("  libnspr4  libnss3  libnss3-tools\nUse 'apt autoremove' to remove them.\n");
@@ -129,7 +129,7 @@ describe('apt remove', () => {
   });
 
   it('refuses to remove the proxmox-ve meta-package', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     const { text, exitCode } = on.run('PMX1', 'apt remove -y corosync');
     expect(exitCode).toBe(100);
     expect(text).toContain("W: (pve-apt-hook) You are attempting to remove the meta-package 'proxmox-ve'!");
@@ -137,7 +137,7 @@ describe('apt remove', () => {
   });
 
   it('counts what comes with Proxmox VE as installed', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', 'apt install libnss3').text).toMatch(
       /^libnss3 is already the newest version \(2:3\.110-1\)\.\n/,
     );
@@ -146,7 +146,7 @@ describe('apt remove', () => {
   });
 
   it('reports a package that is not installed', () => {
-    expect(new Console('pair').run('PMX1', 'apt remove corosync-qnetd').text).toMatch(
+    expect(openShell('pair').run('PMX1', 'apt remove corosync-qnetd').text).toMatch(
       /^Package 'corosync-qnetd' is not installed, so not removed\n/,
     );
   });
@@ -154,7 +154,7 @@ describe('apt remove', () => {
 
 describe('installed packages', () => {
   it('are listed by dpkg -l', () => {
-    const on = new Console('pair-qdevice');
+    const on = openShell('pair-qdevice');
     const { text, exitCode } = on.run('PMX1', "dpkg -l 'corosync*' foo");
     expect(text).toMatch(/^Desired=Unknown\/Install\/Remove\/Purge\/Hold\n\| Status=/);
     expect(text).toMatch(/^ii {2}corosync-qdevice 3\.0\.3-2 +amd64 +cluster engine quorum device daemon$/m);
@@ -167,7 +167,7 @@ describe('installed packages', () => {
   });
 
   it('are shown by apt list, policy, search and show', () => {
-    const on = new Console('pair-qdevice');
+    const on = openShell('pair-qdevice');
     expect(on.run('PMX1', 'apt list corosync-qdevice').text).toBe(
       'corosync-qdevice/stable,now 3.0.3-2 amd64 [installed]\n',
     );
@@ -186,7 +186,7 @@ describe('installed packages', () => {
 });
 
 describe('apt plans', () => {
-  const world = new Console('empty-pair').world;
+  const world = openShell('empty-pair').world;
   const witness = world.os.zeuge;
   if (!witness) throw new Error('no witness');
 

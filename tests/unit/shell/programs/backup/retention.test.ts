@@ -3,13 +3,13 @@
  * options.
  */
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
 const DUMP = '/var/lib/vz/dump';
 
 /** Creates empty backups of VM 100 with these timestamps. Pruning reads only the file name. */
-function withBackups(...timestamps: readonly string[]): Console {
-  const lab = new Console('trio');
+function withBackups(...timestamps: readonly string[]): Shell {
+  const lab = openShell('trio');
   const files = timestamps.map((moment) => `vzdump-qemu-100-${moment}_00_00`);
   lab.run(
     'PMX1',
@@ -19,7 +19,7 @@ function withBackups(...timestamps: readonly string[]): Console {
 }
 
 /** Returns the day, hour and prune mark of each backup in a dry run, such as `02-09 keep`. */
-function pruneMarks(lab: Console, options: string): string[] {
+function pruneMarks(lab: Shell, options: string): string[] {
   const { text } = lab.run('PMX1', `pvesm prune-backups local --dry-run 1 ${options}`);
   return [...text.matchAll(/-\d{4}_\d\d_(\d\d-\d\d)\S+ +qemu\/100 +(\w+)/g)].map(
     ([, at, mark]) => `${at} ${mark}`,
@@ -74,7 +74,7 @@ describe('pvesm prune-backups', () => {
   });
 
   it('reports missing and invalid options', () => {
-    const lab = new Console('trio');
+    const lab = openShell('trio');
     const prune = (options: string) => lab.run('PMX1', `pvesm prune-backups ${options}`).text;
     expect(prune('local')).toBe("no prune-backups options configured for storage 'local'\n");
     expect(prune('local --keep-last 1 --dry-run')).toBe('No backups found\n');

@@ -1,19 +1,19 @@
 /** Tests backing up and restoring VMs and containers. */
 import { describe, expect, it } from 'vitest';
-import { ContainerLab } from '../guest/container-lab.ts';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
+import { containerLab } from '../guest/container-lab.ts';
 
 const DUMP = '/var/lib/vz/dump';
 
-function withVm(scenario = 'pair'): Console {
-  const lab = new Console(scenario);
+function withVm(scenario = 'pair'): Shell {
+  const lab = openShell(scenario);
   lab.run('PMX1', 'qm create 100 --name web1 --scsi0 local:8 --net0 virtio,bridge=vmbr0 --start');
   lab.advance(60_000);
   return lab;
 }
 
 /** Backups of a guest on a node, as `pvesm` names them. */
-function backups(lab: Console, vmid: number, host = 'PMX1'): string[] {
+function backups(lab: Shell, vmid: number, host = 'PMX1'): string[] {
   const { text } = lab.run(host, `pvesm list local --vmid ${vmid} --content backup`);
   return text.match(/^local:backup\S+/gm) ?? [];
 }
@@ -144,7 +144,7 @@ describe('qmrestore', () => {
   });
 
   it('leaves disks alone that are not in the backup', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     lab.run('PMX1', 'qm create 100 --name web1 --scsi0 local:1 --scsi2 local:2,backup=0; vzdump 100');
     const [id = ''] = backups(lab, 100);
     lab.run('PMX1', 'qm set 100 --scsi1 local:1');
@@ -180,10 +180,10 @@ describe('a restore that runs out of space', () => {
 
 describe('vzdump and restore of a container', () => {
   it('archives a snapshot if the storage supports snapshots', () => {
-    const lab = new ContainerLab();
+    const lab = containerLab();
     lab.create('--hostname dns1 --start 1 --mp0 vmdata:1,mp=/srv,backup=1 --mp1 vmdata:1,mp=/tmp/x');
-    lab.outputOf("pct exec 101 -- sh -c 'echo one > /srv/a; echo two > /tmp/x/b'");
-    expect(normalised(lab.outputOf('vzdump 101'))).toContain(`INFO: CT Name: dns1
+    lab.run('PMX1', "pct exec 101 -- sh -c 'echo one > /srv/a; echo two > /tmp/x/b'");
+    expect(normalised(lab.run('PMX1', 'vzdump 101').text)).toContain(`INFO: CT Name: dns1
 INFO: including mount point rootfs ('/') in backup
 INFO: including mount point mp0 ('/srv') in backup
 INFO: excluding volume mount point mp1 ('/tmp/x') from backup (disabled)
@@ -192,19 +192,19 @@ INFO: ionice priority: 7
 INFO: create storage snapshot 'vzdump'
 INFO: creating vzdump archive '${DUMP}/vzdump-lxc-101-TIME.tar'
 `);
-    expect(lab.outputOf('zfs list -Ht snapshot')).toBe('');
+    expect(lab.run('PMX1', 'zfs list -Ht snapshot').text).toBe('');
     const [id = ''] = backups(lab, 101);
-    expect(lab.outputOf(`pct restore 101 ${id} --force`)).toBe("can't overwrite running container\n");
-    expect(lab.outputOf(`pct restore 102 ${id} --storage vmdata --start 1`)).toMatch(
+    expect(lab.run('PMX1', `pct restore 101 ${id} --force`).text).toBe("can't overwrite running container\n");
+    expect(lab.run('PMX1', `pct restore 102 ${id} --storage vmdata --start 1`).text).toMatch(
       /^recovering backed-up .*\nrestoring .*\nextracting archive .*\nTotal bytes read: .*\nmerging backed-up and given configuration\.\.\n$/,
     );
-    expect(lab.outputOf('pct exec 102 -- cat /srv/a /etc/hostname; pct config 102 | grep -c mp1')).toBe(
-      'one\ndns1\n0\n',
-    );
+    expect(
+      lab.run('PMX1', 'pct exec 102 -- cat /srv/a /etc/hostname; pct config 102 | grep -c mp1').text,
+    ).toBe('one\ndns1\n0\n');
   });
 
   it('falls back to suspend mode on a directory storage', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     lab.run(
       'PMX1',
       'pct create 101 local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst --hostname dns1 --start 1',

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 describe('device nodes', () => {
   it('are listed with their major and minor numbers', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'sgdisk -n 1:0:+1G /dev/sdb');
     expect(on.run('PMX1', 'ls -l /dev/sda /dev/sdb1 /dev/null | cut -c1-28').text).toBe(
       'crw-rw-rw- 1 root root 1,  3\nbrw-rw---- 1 root disk 8,  0\nbrw-rw---- 1 root disk 8, 17\n',
@@ -17,7 +17,7 @@ describe('device nodes', () => {
   });
 
   it('can be read like files, and a zvol returns what was written to it', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'zpool create tank sdb; zfs create -V 64M tank/v');
     on.run('PMX1', 'dd if=/dev/urandom of=/root/t bs=1M count=64; dd if=/root/t of=/dev/zvol/tank/v bs=1M');
     on.run('PMX1', 'sha256sum < /root/t > /root/sum');
@@ -27,7 +27,7 @@ describe('device nodes', () => {
   });
 
   it('store what any program writes to them, up to their size', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'zpool create tank sdb; zfs create -V 1M tank/v');
     on.run('PMX1', 'cp /etc/hosts /dev/zvol/tank/v');
     expect(on.run('PMX1', 'head -n 2 /dev/zvol/tank/v').text).toBe(
@@ -57,7 +57,7 @@ describe('device nodes', () => {
     ];
     await fc.assert(
       fc.property(fc.array(fc.constantFrom(...commands), { maxLength: 8 }), (lines) => {
-        const on = new Console('pair');
+        const on = openShell('pair');
         for (const line of lines) on.run('PMX1', line);
         const broken =
           'for l in $(find /dev/disk /dev/zvol -type l 2> /dev/null); do [ -b $l ] || echo $l; done';

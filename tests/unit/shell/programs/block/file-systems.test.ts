@@ -1,13 +1,13 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ext4Bytes, ext4Geometry, superblockBackups } from '#simulator/os/disks/ext4.ts';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const IN_USE = "invalid vdev specification\nuse '-f' to override the following errors:\n";
 
 describe('mkfs.ext4, mount and umount', () => {
   it('make a file system whose files are there whenever it is mounted', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'sgdisk -n 1:0:0 /dev/sdc && mkfs.ext4 -q -L backup /dev/sdc1 && mkdir -p /mnt/x');
     expect(on.run('PMX1', 'lsblk -no FSTYPE,LABEL /dev/sdc1').text).toBe('ext4 backup\n');
     on.run(
@@ -28,7 +28,7 @@ describe('mkfs.ext4, mount and umount', () => {
   });
 
   it('keep the data across a power loss, but not the mount', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'mkfs.ext4 -q -F /dev/sdc; mkdir /mnt/x; mount /dev/sdc /mnt/x; echo kept > /mnt/x/a');
     on.fault({ kind: 'reset', host: 'PMX1' });
     on.advance(300_000);
@@ -37,7 +37,7 @@ describe('mkfs.ext4, mount and umount', () => {
   });
 
   it('make zpool refuse the device as in use', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'sgdisk -n 1:0:0 /dev/sdc && mkfs.ext4 -q /dev/sdc1 && mkdir -p /mnt/x');
     const taken = `${IN_USE}/dev/sdc1 contains a filesystem of type 'ext4'\n`;
     expect(on.run('PMX1', 'zpool create tank sdc1').text).toBe(taken);
@@ -56,7 +56,7 @@ describe('mkfs.ext4, mount and umount', () => {
   });
 
   it('ask before overwriting a ZFS member', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'zpool create tank sdc && zpool export tank');
     const asked = on.run('PMX1', 'mkfs.ext4 -q /dev/sdc1');
     expect(asked.text).toContain("/dev/sdc1 contains a zfs_member file system labelled 'tank'\n");
@@ -84,7 +84,7 @@ describe('mkfs.ext4, mount and umount', () => {
 
 describe('mkfs.ext4', () => {
   it('reports layout options as not simulated, and creates nothing', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', 'mkfs.ext4 -q -n /dev/sda')).toMatchObject({
       text: 'mkfs.ext4: -n: not simulated yet\n',
       exitCode: 1,

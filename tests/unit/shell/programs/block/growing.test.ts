@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
 const GIB = 2 ** 30;
 
-function sizeOf(on: Console): number {
+function sizeOf(on: Shell): number {
   return Number(on.run('PMX1', 'zpool list -Hpo size tank').text);
 }
 
 /** A pool on partitions of 4 GiB, which then become 8 GiB. */
-function grown(layout: string, disks: readonly string[], autoexpand: 'on' | 'off'): Console {
-  const on = new Console('pair');
+function grown(layout: string, disks: readonly string[], autoexpand: 'on' | 'off'): Shell {
+  const on = openShell('pair');
   for (const disk of disks) on.run('PMX1', `sgdisk -n 1:2048:+4G -t 1:BF01 /dev/${disk}`);
   const members = disks.map((disk) => `${disk}1`).join(' ');
   on.run('PMX1', `zpool create -o ashift=12 -o autoexpand=${autoexpand} tank ${layout} ${members}`);
@@ -42,14 +42,14 @@ describe('a pool on partitions that grow', () => {
   });
 
   it('can be imported after its partition is renumbered', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'sgdisk -n 3:2048:+4G /dev/sdc && zpool create tank sdc3 && zpool export tank');
     on.run('PMX1', 'sgdisk -d 3 -n 1:2048:+4G /dev/sdc');
     expect(on.run('PMX1', 'zpool import tank && zpool status -P tank').text).toContain('/dev/sdc1');
   });
 
   it('cannot be imported from a truncated partition', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'sgdisk -n 1:2048:+8G /dev/sdc && zpool create tank sdc1 && zpool export tank');
     on.run('PMX1', 'sgdisk -d 1 -n 1:2048:+4G /dev/sdc');
     expect(on.run('PMX1', 'zpool import tank').exitCode).not.toBe(0);

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { unitSize } from '#shell/programs/block/human-size.ts';
 import { disksOf } from '#simulator/hardware/disks.ts';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 describe('lsblk', () => {
   it('draws disks, partitions and volumes as a tree, with their file systems', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'zpool create tank mirror sda sdb && zfs create -s -V 32G tank/vm-100-disk-0');
     expect(on.run('PMX1', 'lsblk /dev/sda /dev/zd0').text).toBe(
       [
@@ -24,7 +24,7 @@ describe('lsblk', () => {
   });
 
   it('reports the exact size of each disk', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     const sizes = on.run('PMX1', 'lsblk -bdno SIZE').text.trim().split('\n').map(Number);
     const disks = disksOf(on.world, 'PMX1');
     expect(sizes).toEqual(disks.map(({ sizeBytes }) => sizeBytes));
@@ -32,7 +32,7 @@ describe('lsblk', () => {
   });
 
   it('supports JSON, key-value and raw output', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'sgdisk -n 1:0:+1G -t 1:8300 /dev/sda');
     const { blockdevices } = JSON.parse(on.run('PMX1', 'lsblk -Jb /dev/sda').text);
     expect(blockdevices[0]).toMatchObject({ name: 'sda', 'maj:min': '8:0', ro: false, mountpoints: [null] });
@@ -44,7 +44,7 @@ describe('lsblk', () => {
   });
 
   it('rejects unknown devices and columns', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', 'lsblk /dev/sdz')).toMatchObject({
       text: 'lsblk: /dev/sdz: not a block device\n',
       exitCode: 32,
@@ -56,7 +56,7 @@ describe('lsblk', () => {
   });
 
   it('omits a disk deleted through sysfs until the bus is rescanned', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'echo 1 > /sys/block/sdf/device/delete');
     expect(on.run('PMX1', 'lsblk /dev/sdf').exitCode).toBe(32);
     expect(on.run('PMX1', 'ls /dev/disk/by-id/ | grep -c 106').text).toBe('0\n');
@@ -78,7 +78,7 @@ describe('lsblk', () => {
 
 describe('links below /dev/disk', () => {
   it('always point to an existing device', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run(
       'PMX1',
       'zpool create tank mirror sda sdb && zfs create -V 1G tank/v && sgdisk -n 1:0:+1G -c 1:x /dev/sdc',

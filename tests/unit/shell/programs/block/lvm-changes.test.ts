@@ -1,10 +1,10 @@
 /** Tests creating, changing and removing LVM volume groups and logical volumes, including those in use. */
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 describe('LVM on a spare disk', () => {
   it('makes a group and volumes that can be formatted, mounted, grown and renamed', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     const outputOf = (line: string) => lab.run('PMX1', line).text;
     expect(outputOf('vgcreate vg0 /dev/sdb; lvcreate -L 10G -n data vg0')).toBe(
       '  Physical volume "/dev/sdb" successfully created.\n  Volume group "vg0" successfully created\n  Logical volume "data" created.\n',
@@ -22,7 +22,7 @@ describe('LVM on a spare disk', () => {
   });
 
   it('keeps its disk in use until the volume group is removed', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     const outputOf = (line: string) => lab.run('PMX1', line).text;
     outputOf('vgcreate vg0 /dev/sdb; lvcreate -l 100%FREE -n all vg0');
     expect(outputOf('zpool create tank /dev/sdb')).toContain('in use');
@@ -37,7 +37,7 @@ describe('LVM on a spare disk', () => {
   });
 
   it("creates volumes in the system's volume group, but does not remove the root volume", () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     expect(lab.run('PMX1', 'lvcreate -L 20G -n guests pve; lvremove -f pve/root').text).toBe(
       '  Logical volume "guests" created.\n  Logical volume pve/root contains a filesystem in use.\n',
     );
@@ -48,7 +48,7 @@ describe('LVM on a spare disk', () => {
   });
 
   it('reports a volume across fragmented free space as not simulated rather than out of space', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     const outputOf = (line: string) => lab.run('PMX1', line).text;
     outputOf(
       'vgcreate vg0 /dev/sdb; lvcreate -l 40%VG -n a vg0; lvcreate -l 20%VG -n b vg0; lvremove -f vg0/a',

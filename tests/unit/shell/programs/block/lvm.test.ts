@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { lvmSize } from '#shell/programs/lvm/size.ts';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const GIB = 2 ** 30;
 
@@ -32,7 +32,7 @@ describe('LVM sizes', () => {
 
 describe('pvs, vgs, lvs', () => {
   it('show the group that the installer made', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', 'pvs; vgs; lvs').text).toBe(
       [
         '  PV             VG  Fmt  Attr PSize    PFree  ',
@@ -48,7 +48,7 @@ describe('pvs, vgs, lvs', () => {
   });
 
   it('agree with lsblk to the byte', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     const lvm = on.run('PMX1', 'lvs --noheadings --nosuffix --units b -o lv_size /dev/pve/root').text;
     expect(lvm.trim()).toBe(on.run('PMX1', 'lsblk -bno SIZE /dev/mapper/pve-root').text.trim());
     const device = on.run('PMX1', 'pvs --noheadings --nosuffix --units b -o dev_size').text;
@@ -56,7 +56,7 @@ describe('pvs, vgs, lvs', () => {
   });
 
   it('support JSON output, and report unknown volumes', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     const { report } = JSON.parse(on.run('PMX1', 'vgs --reportformat json -o name,lv_name').text);
     expect(report).toEqual([
       {
@@ -73,7 +73,7 @@ describe('pvs, vgs, lvs', () => {
   });
 
   it('have the long forms pvdisplay, vgdisplay and lvdisplay', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', 'lvdisplay pve/swap').text).toMatch(/ # open {17}2\n {2}LV Size {16}8\.00 GiB\n/);
     expect(on.run('PMX1', 'vgdisplay').text).toContain('  Alloc PE / Size       10240 / 40.00 GiB\n');
     expect(on.run('PMX1', 'pvdisplay').text).toMatch(/PV Size {15}118\.24 GiB \/ not usable <3\.32 MiB\n/);
@@ -82,7 +82,7 @@ describe('pvs, vgs, lvs', () => {
 
 describe('fdisk -l', () => {
   it('lists the partitions of the system disk', () => {
-    const on = new Console('pair-qdevice');
+    const on = openShell('pair-qdevice');
     const { text } = on.run('PMX1', 'fdisk -l /dev/nvme2n1');
     expect(text).toMatch(/^Disk \/dev\/nvme2n1: 119\.24 GiB, 128035676160 bytes, 250069680 sectors\n/);
     expect(text).toContain('/dev/nvme2n1p3 2099200 250069646 247970447 118.2G Linux LVM\n');
@@ -94,7 +94,7 @@ describe('fdisk -l', () => {
 
 describe('swapon --show', () => {
   it('names the volume for swap', () => {
-    const on = new Console('pair-qdevice');
+    const on = openShell('pair-qdevice');
     expect(on.run('PMX1', 'swapon --show').text).toBe(
       'NAME      TYPE      SIZE USED PRIO\n/dev/dm-0 partition   8G   0B   -2\n',
     );

@@ -1,9 +1,9 @@
 /** Disk programs give the real result or say "not simulated" for whatever exists. They never call it missing. */
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 function lab() {
-  const console = new Console('pair');
+  const console = openShell('pair');
   const run = (line: string) => console.run('PMX1', line);
   run('truncate -s 1G blank.img member.img; head -c 1M /dev/urandom > data.img; mkdir /mnt/x');
   run('zpool create old /root/member.img; zpool export old; ln -s /dev/sdd link');

@@ -1,20 +1,20 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sectorFrom } from '#shell/programs/block/sgdisk-arguments.ts';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
 const BOOT =
   'sgdisk -a1 -n1:34:2047 -t1:EF02 /dev/sda && sgdisk -n2:2048:+1G -t2:EF00 -n3:0:0 -t3:BF01 /dev/sda';
 
-function withBootDisk(): Console {
-  const on = new Console('pair');
+function withBootDisk(): Shell {
+  const on = openShell('pair');
   on.run('PMX1', BOOT);
   return on;
 }
 
 describe('sgdisk', () => {
   it('lays out a boot disk as the installer of Proxmox VE does', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', BOOT).text).toBe(
       'Creating new GPT entries in memory.\nThe operation has completed successfully.\nThe operation has completed successfully.\n',
     );
@@ -63,7 +63,7 @@ describe('sgdisk', () => {
   });
 
   it('keeps the ZFS labels when it destroys a table, so that recreating the partition restores the pool', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'zpool create tank sdc && zpool export tank && sgdisk -Z /dev/sdc');
     expect(on.run('PMX1', 'zpool import').text).toBe('no pools available to import\n');
     on.run('PMX1', 'sgdisk -n 1:4096:+400G -t 1:BF01 /dev/sdc');
@@ -73,7 +73,7 @@ describe('sgdisk', () => {
   });
 
   it('leaves the kernel with the old table while a pool uses the disk', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'sgdisk -n 1:2048:+4G -t 1:BF01 /dev/sdc && zpool create tank sdc1');
     const changed = on.run('PMX1', 'sgdisk -d 1 -n 1:2048:+8G -t 1:BF01 /dev/sdc');
     expect(changed.text).toContain('Warning: The kernel is still using the old partition table.\n');
@@ -96,7 +96,7 @@ describe('sgdisk', () => {
     const sizes = fc.array(fc.integer({ min: 1, max: 90_000 }), { minLength: 1, maxLength: 9 });
     await fc.assert(
       fc.property(sizes, (mib) => {
-        const on = new Console('pair');
+        const on = openShell('pair');
         const made = mib.map((size) => `-n 0:0:+${size}M`).join(' ');
         on.run('PMX1', `sgdisk ${made} /dev/sda; sgdisk -R /dev/sdb /dev/sda; sgdisk -R /dev/sdc /dev/sdb`);
         const known = (disk: string) =>

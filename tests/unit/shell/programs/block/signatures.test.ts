@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 describe('wipefs', () => {
   it('lists the signatures on a device, and erases them all', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'sgdisk -n 1:0:+1G /dev/sdc');
     expect(on.run('PMX1', 'wipefs /dev/sdc').text).toBe(
       'DEVICE OFFSET       TYPE UUID LABEL\nsdc    0x200        gpt       \nsdc    0xdf90355e00 gpt       \nsdc    0x1fe        PMBR      \n',
@@ -21,7 +21,7 @@ describe('wipefs', () => {
   });
 
   it("erases a partition's ZFS label, but not while it is busy or in a dry run", () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'zpool create tank sdc');
     expect(on.run('PMX1', 'wipefs -a /dev/sdc1')).toMatchObject({
       text: 'wipefs: error: /dev/sdc1: probing initialization failed: Device or resource busy\n',
@@ -38,7 +38,7 @@ describe('wipefs', () => {
 
 describe('dd over a disk', () => {
   it('destroys only the partition table and labels that it overwrites', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'zpool create tank sdc && zpool export tank');
     on.run('PMX1', 'dd if=/dev/zero of=/dev/sdc bs=1M count=1 status=none');
     expect(on.run('PMX1', 'lsblk -no NAME /dev/sdc').text).toBe('sdc\n');
@@ -55,7 +55,7 @@ describe('dd over a disk', () => {
 
 describe('a disk with a corrupt primary GPT', () => {
   it('is accepted by zpool create only with -f', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'sgdisk -n 1:0:+1G /dev/sdc; dd if=/dev/zero of=/dev/sdc bs=1M count=1 status=none');
     expect(on.run('PMX1', 'zpool create tank sdc').text).toBe(
       "invalid vdev specification\nuse '-f' to override the following errors:\n/dev/sdc contains a corrupt primary EFI label.\n",
@@ -66,7 +66,7 @@ describe('a disk with a corrupt primary GPT', () => {
 
 describe('blkid', () => {
   it('finds pools, file systems and partitions', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run(
       'PMX1',
       'zpool create tank sdc; sgdisk -n 1:0:+1G -c 1:data /dev/sdd; mkfs.ext4 -q -L x /dev/sdd1',

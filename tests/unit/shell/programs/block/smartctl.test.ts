@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 describe('smartctl', () => {
   it('prints the identity and health of a disk', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     const ata = on.run('PMX1', 'smartctl -iH /dev/sda');
     expect(ata.exitCode).toBe(0);
     expect(ata.text).toContain(
@@ -16,7 +16,7 @@ describe('smartctl', () => {
   });
 
   it('reports a disk with mostly errors as failed, but not one that is slow or has occasional errors', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.fault({ kind: 'disk-slow', host: 'PMX1', disk: 'sda', ms: 500 });
     expect(on.run('PMX1', 'smartctl -H /dev/sda').exitCode).toBe(0);
     on.fault({ kind: 'disk-errors', host: 'PMX1', disk: 'sda', readPercent: 5, writePercent: 0 });
@@ -31,7 +31,7 @@ describe('smartctl', () => {
   });
 
   it('fails without an existing disk', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', 'smartctl -H /dev/sdz')).toMatchObject({ exitCode: 2 });
     expect(on.run('PMX1', 'smartctl -H')).toMatchObject({ exitCode: 1 });
     on.fault({ kind: 'pull-disk', host: 'PMX1', disk: 'sda' });
@@ -42,7 +42,7 @@ describe('smartctl', () => {
 
 describe('zgenhostid', () => {
   it('sets the host id that ZFS uses', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'rm -f /etc/hostid; zgenhostid 0a0b0c0d');
     expect(on.world.zfs.PMX1?.hostId).toBe('0a0b0c0d');
     expect(on.run('PMX1', 'stat -c %s /etc/hostid').text).toBe('4\n');

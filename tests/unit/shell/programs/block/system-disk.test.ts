@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 describe('the system disk', () => {
   it('carries the root file system that df and mount name', () => {
-    const on = new Console('pair-qdevice');
+    const on = openShell('pair-qdevice');
     const tree = on.run('PMX1', 'lsblk /dev/nvme2n1').text;
     expect(tree).toMatch(
       /└─nvme2n1p3 .* part \n {2}├─pve-swap .* 8G .* lvm {2}\[SWAP\]\n {2}└─pve-root .* lvm {2}\/\n$/,
@@ -15,7 +15,7 @@ describe('the system disk', () => {
   });
 
   it('is reported consistently by mountpoint and /proc/partitions', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', 'mountpoint /; mountpoint /etc; mountpoint -q /etc/pve; echo $?').text).toBe(
       '/ is a mountpoint\n/etc is not a mountpoint\n0\n',
     );
@@ -25,7 +25,7 @@ describe('the system disk', () => {
   });
 
   it('has the same free space in df, lsblk and pvesm', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'mkfs.ext4 -q /dev/sda && mkdir /srv/more && mount /dev/sda /srv/more');
     on.run('PMX1', 'head -c 1G /dev/urandom > /srv/more/x');
     const free = on.run(
@@ -38,13 +38,13 @@ describe('the system disk', () => {
   });
 
   it('has a device name distinct from the data disks', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     for (const { disks, systemDisk } of Object.values(on.world.hardware.hosts))
       expect(disks.map(({ device }) => device)).not.toContain(systemDisk?.device);
   });
 
   it('is refused as in use by zpool and wipefs', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     const refused = (line: string) => on.run('PMX1', line).text;
     expect(refused('zpool create -f tank nvme2n1')).toBe(
       '/dev/nvme2n1 is in use and contains a unknown filesystem.\n',
@@ -61,13 +61,13 @@ describe('the system disk', () => {
   });
 
   it('rejects a fault with an explanation', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     const fault = { kind: 'pull-disk', host: 'PMX1', disk: 'nvme2n1' } as const;
     expect(() => on.fault(fault)).toThrow("The system of host 'PMX1' lives on 'nvme2n1'");
   });
 
   it('keeps running without its partition table, but does not boot again', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'sgdisk -Z /dev/nvme2n1');
     expect(on.run('PMX1', 'lsblk -no NAME /dev/pve/root').text).toBe('pve-root\n');
     on.run('PMX2', 'reboot');
@@ -80,7 +80,7 @@ describe('the system disk', () => {
 
 describe('swap space', () => {
   it('has the same size in free and the API', () => {
-    const on = new Console('pair-qdevice');
+    const on = openShell('pair-qdevice');
     expect(on.run('PMX1', 'free | tail -1').text).toMatch(/^Swap: +8388604 +0 +8388604\n$/);
     expect(on.run('PMX1', 'pvesh get /nodes/PMX1/status --output-format json').text).toContain(
       '"swap":{"free":8589930496,"total":8589930496,"used":0}',

@@ -1,6 +1,6 @@
 /** The cluster that the samples of the command reference show: pve1 to pve3 with one disk each. */
 import type { ClusterSpec } from '#simulator/scenario.ts';
-import { terminalOf } from '../pvecm-terminal.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const NUMBERS = [1, 2, 3];
 /** Half a TB, as in the sample output of `ceph osd tree`. */
@@ -30,7 +30,7 @@ export const sampleSpec: ClusterSpec = {
 
 /** Starts the cluster of `sampleSpec` with Ceph set up. */
 export function sampleCluster() {
-  return terminalOf({
+  return openShell({
     ...sampleSpec,
     ceph: {
       fsid: FSID,

@@ -1,8 +1,8 @@
 /** Tests `ceph` against the samples of the command reference, and its output when nodes and disks fail. */
 import { describe, expect, it } from 'vitest';
 import { shellDefinition } from '#shell/simulation.ts';
+import { openShell } from '../../../support/shell.ts';
 import { type InputStep, runUninterrupted, runWithCopies } from '../../copied-world.ts';
-import { terminalOf } from '../pvecm-terminal.ts';
 import { FSID, sampleCluster } from './ceph-cluster.ts';
 
 const MINUTE_MS = 60_000;
@@ -36,7 +36,7 @@ const TREE = `ID  CLASS  WEIGHT   TYPE NAME      STATUS  REWEIGHT  PRI-AFF
 
 describe('the samples of the command reference', () => {
   it('ceph -s of a healthy cluster', () => {
-    const { type, world } = sampleCluster();
+    const { run, world } = sampleCluster();
     const ago = (minutes: number) => world.kernel.nowMs - minutes * MINUTE_MS;
     Object.assign(world.ceph[FSID] ?? {}, {
       quorumSinceMs: ago(12),
@@ -44,18 +44,18 @@ describe('the samples of the command reference', () => {
       upSinceMs: ago(8),
       inSinceMs: ago(8),
     });
-    expect(type('pve1', 'ceph -s').stdout).toBe(STATUS);
+    expect(run('pve1', 'ceph -s').stdout).toBe(STATUS);
   });
 
   it('ceph osd tree', () => {
-    expect(sampleCluster().type('pve2', 'ceph osd tree').stdout).toBe(TREE);
+    expect(sampleCluster().run('pve2', 'ceph osd tree').stdout).toBe(TREE);
   });
 
   it('one node down', () => {
-    const { type, fault, wait } = sampleCluster();
+    const { run, fault, advance } = sampleCluster();
     fault({ kind: 'power-off', host: 'pve2' });
-    wait(2 * MINUTE_MS);
-    const { stdout } = type('pve1', 'ceph -s');
+    advance(2 * MINUTE_MS);
+    const { stdout } = run('pve1', 'ceph -s');
     expect(stdout).toContain(`health: HEALTH_WARN
             1/3 mons down, quorum pve1,pve3
             1 osds down
@@ -70,11 +70,11 @@ describe('the samples of the command reference', () => {
 
 describe('ceph', () => {
   it('gets no answer without a majority of monitors, and gives up after five minutes', () => {
-    const { type, fault, wait } = terminalOf('trio-ceph');
+    const { run, fault, advance } = openShell('trio-ceph');
     for (const host of ['PMX2', 'PMX3']) fault({ kind: 'power-off', host });
-    wait(MINUTE_MS);
-    const { stdout, stderr, exit, tookMs } = type('PMX1', 'ceph -s');
-    expect([stdout, exit, tookMs]).toEqual(['', 1, 300_000]);
+    advance(MINUTE_MS);
+    const { stdout, stderr, exitCode, tookMs } = run('PMX1', 'ceph -s');
+    expect([stdout, exitCode, tookMs]).toEqual(['', 1, 300_000]);
     expect(stderr).toContain('RADOS timed out');
   });
 
@@ -100,37 +100,37 @@ describe('ceph', () => {
   });
 
   it('reports inactive PGs after two disk failures, and the effect of min_size 1', () => {
-    const { type, fault, wait } = terminalOf('trio-ceph');
+    const { run, fault, advance } = openShell('trio-ceph');
     for (const host of ['PMX2', 'PMX3']) fault({ kind: 'pull-disk', host, disk: 'nvme0n1' });
-    wait(MINUTE_MS);
-    expect(type('PMX1', 'ceph -s').stdout).toMatch(
+    advance(MINUTE_MS);
+    expect(run('PMX1', 'ceph -s').stdout).toMatch(
       /100\.000% pgs not active[\s\S]*undersized\+degraded\+peered\n\n$/,
     );
-    expect(type('PMX1', 'ceph health detail').stdout).toContain(
+    expect(run('PMX1', 'ceph health detail').stdout).toContain(
       '[WRN] PG_AVAILABILITY: Reduced data availability: 81 pgs inactive',
     );
-    expect(type('PMX1', 'ceph osd pool set vm_nvme min_size 1').stderr).toBe('set pool 2 min_size to 1\n');
-    expect(type('PMX1', 'ceph health').stdout).toContain('49 pgs inactive');
+    expect(run('PMX1', 'ceph osd pool set vm_nvme min_size 1').stderr).toBe('set pool 2 min_size to 1\n');
+    expect(run('PMX1', 'ceph health').stdout).toContain('49 pgs inactive');
   });
 
   it('keeps a node in while noout is set', () => {
-    const { type, fault, wait } = terminalOf('trio-ceph');
-    type('PMX1', 'ceph osd set noout');
+    const { run, fault, advance } = openShell('trio-ceph');
+    run('PMX1', 'ceph osd set noout');
     fault({ kind: 'power-off', host: 'PMX3' });
-    wait(11 * MINUTE_MS);
-    expect(type('PMX1', 'ceph -s').stdout).toContain('2 up (since 10m), 3 in');
-    type('PMX1', 'ceph osd unset noout');
-    expect(type('PMX1', 'ceph -s').stdout).toContain('2 up (since 10m), 2 in (since 0s)');
+    advance(11 * MINUTE_MS);
+    expect(run('PMX1', 'ceph -s').stdout).toContain('2 up (since 10m), 3 in');
+    run('PMX1', 'ceph osd unset noout');
+    expect(run('PMX1', 'ceph -s').stdout).toContain('2 up (since 10m), 2 in (since 0s)');
   });
 
   it('says what is missing on a node without Ceph, and what is not simulated', () => {
-    const { type } = terminalOf('trio');
-    expect(type('PMX1', 'ceph -s')).toMatchObject({
-      exit: 1,
+    const { run } = openShell('trio');
+    expect(run('PMX1', 'ceph -s')).toMatchObject({
+      exitCode: 1,
       stderr: expect.stringContaining('conf_read_file'),
     });
-    expect(type('PMX1', 'ceph balancer on')).toMatchObject({
-      exit: 1,
+    expect(run('PMX1', 'ceph balancer on')).toMatchObject({
+      exitCode: 1,
       stderr: expect.stringContaining('not simulated'),
     });
   });
@@ -138,10 +138,10 @@ describe('ceph', () => {
 
 describe('rbd ls', () => {
   it('lists the disks in a pool with their snapshots, and who has locked one', () => {
-    const { type } = terminalOf('trio-ceph');
-    type('PMX1', 'qm snapshot 100 before');
-    expect(type('PMX2', 'rbd ls vm_nvme').stdout).toBe('vm-100-disk-0\n');
-    expect(type('PMX2', 'rbd ls -l vm_nvme').stdout).toBe(
+    const { run } = openShell('trio-ceph');
+    run('PMX1', 'qm snapshot 100 before');
+    expect(run('PMX2', 'rbd ls vm_nvme').stdout).toBe('vm-100-disk-0\n');
+    expect(run('PMX2', 'rbd ls -l vm_nvme').stdout).toBe(
       `NAME                  SIZE    PARENT  FMT  PROT  LOCK
 vm-100-disk-0         32 GiB            2        excl
 vm-100-disk-0@before  32 GiB            2
@@ -150,7 +150,7 @@ vm-100-disk-0@before  32 GiB            2
   });
 
   it("defaults to the pool 'rbd'", () => {
-    const { exit, stderr } = terminalOf('trio-ceph').type('PMX1', 'rbd ls');
-    expect([exit, stderr]).toEqual([2, expect.stringContaining("error opening pool 'rbd'")]);
+    const { exitCode, stderr } = openShell('trio-ceph').run('PMX1', 'rbd ls');
+    expect([exitCode, stderr]).toEqual([2, expect.stringContaining("error opening pool 'rbd'")]);
   });
 });

@@ -6,7 +6,7 @@ const GIB = 2 ** 30;
 function spaceOf(change: (cluster: ReturnType<typeof sampleCluster>) => void): string {
   const lab = sampleCluster();
   change(lab);
-  return lab.type('pve1', 'ceph df').stdout;
+  return lab.run('pve1', 'ceph df').stdout;
 }
 
 describe('ceph df', () => {

@@ -1,16 +1,15 @@
 /** The manager creates the pool `.mgr`. */
 import { test } from 'vitest';
-import { play } from '../../damage/play.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const LIST = '@ advance 1m\nPMX1# ceph osd pool ls';
 const withTwoOsds = (options: string, ...scripts: string[]): unknown =>
-  play(
-    'trio-ceph-installed',
+  openShell('trio-ceph-installed').play(
     `PMX1# pveceph init --network 10.10.20.0/24 ${options}; pveceph mon create
     PMX1# pveceph osd create /dev/sda
     PMX2# pveceph osd create /dev/sda`,
     ...scripts,
-  );
+  ).simulation;
 
 test('appears with the third OSD', () => {
   withTwoOsds(

@@ -1,10 +1,10 @@
 /** Tests `pveceph osd details` and `ceph osd pool get`. */
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 describe('a query for one OSD or pool', () => {
   it("reports the current state of the OSD's process, for local OSDs only", () => {
-    const lab = new Console('trio-ceph');
+    const lab = openShell('trio-ceph');
     const run = (line: string) => lab.run('PMX1', line);
     const osd = () => JSON.parse(run('pveceph osd details 0 --output-format json').text).osd;
     expect(osd()).toMatchObject({ hostname: 'PMX1', version: '20.2.2 (tentacle)' });
@@ -18,7 +18,7 @@ describe('a query for one OSD or pool', () => {
   });
 
   it('shows the current value of a pool setting', () => {
-    const lab = new Console('trio-ceph');
+    const lab = openShell('trio-ceph');
     lab.run('PMX1', 'ceph osd pool set vm_nvme min_size 1');
     expect(lab.run('PMX2', 'ceph osd pool get vm_nvme min_size').text).toBe('min_size: 1\n');
   });

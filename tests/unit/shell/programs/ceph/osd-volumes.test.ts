@@ -1,12 +1,12 @@
 /** Tests how the LVM and block device tools show the disks of OSDs. */
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const ID = '[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-a[0-9a-f]{3}-[0-9a-f]{12}';
 
 describe('the volume of an OSD', () => {
   it('is the same in lvs, lsblk and ceph-volume', () => {
-    const on = new Console('trio-ceph');
+    const on = openShell('trio-ceph');
     const [volume = '', group = ''] = on
       .run('PMX1', 'lvs --noheadings -o lv_name,vg_name | grep osd')
       .text.trim()
@@ -27,7 +27,7 @@ describe('the volume of an OSD', () => {
   });
 
   it('fills a volume group of its own that spans the whole disk', () => {
-    const on = new Console('trio-ceph');
+    const on = openShell('trio-ceph');
     expect(on.run('PMX1', 'pvs --noheadings -o pv_name,pv_free').text).toMatch(
       /^ {2}\/dev\/nvme0n1 +0 \n {2}\/dev\/nvme2n1p3 <78\.24g\n$/,
     );
@@ -38,7 +38,7 @@ describe('the volume of an OSD', () => {
   });
 
   it('is created with the OSD and removed by --cleanup', () => {
-    const on = new Console('trio-ceph');
+    const on = openShell('trio-ceph');
     const count = () => on.run('PMX1', 'lvs | grep -c osd-block').text;
     on.run('PMX1', 'pveceph osd create /dev/nvme1n1');
     on.advance(60_000);

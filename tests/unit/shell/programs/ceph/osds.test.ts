@@ -1,6 +1,6 @@
 /** Tests inspecting, marking out and in, stopping and destroying OSDs, and the effects on the data. */
 import { describe, expect, it } from 'vitest';
-import { terminalOf } from '../pvecm-terminal.ts';
+import { openShell } from '../../../support/shell.ts';
 import { sampleCluster } from './ceph-cluster.ts';
 
 const OSD_DF = `ID  CLASS  WEIGHT   REWEIGHT  SIZE     RAW USE  DATA     OMAP  META  AVAIL    %USE  VAR   PGS  STATUS
@@ -19,9 +19,9 @@ function osdDfRow(text: string, osd: number): readonly string[] {
 
 describe('ceph osd df', () => {
   it('shows how full each OSD is, and how many placement groups it has', () => {
-    const { type } = sampleCluster();
-    expect(type('pve1', 'ceph osd df').stdout).toBe(OSD_DF);
-    const tree = type('pve1', 'ceph osd df tree').stdout;
+    const { run } = sampleCluster();
+    expect(run('pve1', 'ceph osd df').stdout).toBe(OSD_DF);
+    const tree = run('pve1', 'ceph osd df tree').stdout;
     expect(tree).toMatch(/^-1 +1\.36469 +- +1\.4 TiB .* 1\.00 +- +root default$/m);
     expect(tree).toMatch(/^ 1 +ssd .* up {10}osd\.1$/m);
   });
@@ -29,55 +29,55 @@ describe('ceph osd df', () => {
 
 describe('ceph osd out', () => {
   it('keeps the third copy where it is when no other host can take it', () => {
-    const { type, wait } = sampleCluster();
-    expect(type('pve1', 'ceph osd out 2').stderr).toBe('marked out osd.2. \n');
-    wait(700_000);
-    expect(type('pve1', 'ceph osd tree').stdout).toMatch(/osd\.2 +up +0 +1\.00000$/m);
-    const { stdout } = type('pve1', 'ceph -s');
+    const { run, advance } = sampleCluster();
+    expect(run('pve1', 'ceph osd out 2').stderr).toBe('marked out osd.2. \n');
+    advance(700_000);
+    expect(run('pve1', 'ceph osd tree').stdout).toMatch(/osd\.2 +up +0 +1\.00000$/m);
+    const { stdout } = run('pve1', 'ceph -s');
     expect(stdout).toMatch(/HEALTH_OK[\s\S]*3 up .*, 2 in [\s\S]*1021\/3063 objects misplaced \(33\.333%\)/);
     expect(stdout).toContain('33 active+clean+remapped');
-    expect(type('pve1', 'ceph osd in osd.2').stderr).toBe('marked in osd.2. \n');
-    expect(type('pve1', 'ceph -s').stdout).toMatch(/pgs: +33 active\+clean\n/);
+    expect(run('pve1', 'ceph osd in osd.2').stderr).toBe('marked in osd.2. \n');
+    expect(run('pve1', 'ceph -s').stdout).toMatch(/pgs: +33 active\+clean\n/);
   });
 
   it('gradually moves the copies to another OSD of the host, and back', () => {
-    const { type, wait } = sampleCluster();
-    type('pve1', 'pveceph osd create /dev/sdc');
-    wait(120_000);
-    const before = Number(osdDfRow(type('pve1', 'ceph osd df').stdout, 0).at(-2));
-    type('pve1', 'ceph osd out 0');
-    const during = type('pve1', 'ceph osd df').stdout;
+    const { run, advance } = sampleCluster();
+    run('pve1', 'pveceph osd create /dev/sdc');
+    advance(120_000);
+    const before = Number(osdDfRow(run('pve1', 'ceph osd df').stdout, 0).at(-2));
+    run('pve1', 'ceph osd out 0');
+    const during = run('pve1', 'ceph osd df').stdout;
     expect(Number(osdDfRow(during, 0).at(-2))).toBe(before);
-    expect(type('pve1', 'ceph -s').stdout).toContain(`${before - 1} active+remapped+backfill_wait`);
-    wait(120_000);
-    const after = type('pve1', 'ceph osd df').stdout;
+    expect(run('pve1', 'ceph -s').stdout).toContain(`${before - 1} active+remapped+backfill_wait`);
+    advance(120_000);
+    const after = run('pve1', 'ceph osd df').stdout;
     expect([osdDfRow(after, 0).at(-2), osdDfRow(after, 3).at(-2)]).toEqual(['0', '33']);
     expect(osdDfRow(after, 3)[5]).toBe('3.9 GiB');
-    type('pve1', 'ceph osd in 0');
-    expect(type('pve1', 'ceph -s').stdout).toMatch(/objects misplaced[\s\S]*backfilling/);
-    wait(120_000);
-    expect(type('pve1', 'ceph -s').stdout).toMatch(/pgs: +33 active\+clean\n/);
+    run('pve1', 'ceph osd in 0');
+    expect(run('pve1', 'ceph -s').stdout).toMatch(/objects misplaced[\s\S]*backfilling/);
+    advance(120_000);
+    expect(run('pve1', 'ceph -s').stdout).toMatch(/pgs: +33 active\+clean\n/);
   });
 
   it('keeps the OSD out after its node has rebooted', () => {
-    const { type, fault, wait } = sampleCluster();
-    type('pve1', 'ceph osd out 2');
+    const { run, fault, advance } = sampleCluster();
+    run('pve1', 'ceph osd out 2');
     fault({ kind: 'power-off', host: 'pve3' });
-    wait(60_000);
-    expect(type('pve1', 'ceph -s').stdout).toContain('33 active+undersized+degraded');
+    advance(60_000);
+    expect(run('pve1', 'ceph -s').stdout).toContain('33 active+undersized+degraded');
     fault({ kind: 'power-on', host: 'pve3' });
-    wait(120_000);
-    expect(type('pve1', 'ceph -s').stdout).toMatch(/3 up .*, 2 in [\s\S]*33 active\+clean\+remapped/);
+    advance(120_000);
+    expect(run('pve1', 'ceph -s').stdout).toMatch(/3 up .*, 2 in [\s\S]*33 active\+clean\+remapped/);
   });
 
   it('reports OSDs that are already in, unknown or invalid', () => {
-    const { type } = sampleCluster();
-    expect(type('pve1', 'ceph osd in 2 7')).toMatchObject({
-      exit: 0,
+    const { run } = sampleCluster();
+    expect(run('pve1', 'ceph osd in 2 7')).toMatchObject({
+      exitCode: 0,
       stderr: 'osd.2 is already in. osd.7 does not exist. \n',
     });
-    expect(type('pve1', 'ceph osd out first')).toMatchObject({
-      exit: 22,
+    expect(run('pve1', 'ceph osd out first')).toMatchObject({
+      exitCode: 22,
       stderr: "Error EINVAL: Expected option value to be integer, got 'first'invalid osd id-1\n",
     });
   });
@@ -85,28 +85,28 @@ describe('ceph osd out', () => {
 
 describe('the service of an OSD', () => {
   it('is marked down at once when stopped, and catches up when started', () => {
-    const { type, wait } = terminalOf('trio-ceph');
-    type('PMX2', 'systemctl stop ceph-osd@1');
-    wait(100);
-    expect(type('PMX1', 'ceph health').stdout).toContain('1 osds down');
-    expect(type('PMX2', 'journalctl -u ceph-osd@1 -n 1 --no-pager').stdout).toContain(
+    const { run, advance } = openShell('trio-ceph');
+    run('PMX2', 'systemctl stop ceph-osd@1');
+    advance(100);
+    expect(run('PMX1', 'ceph health').stdout).toContain('1 osds down');
+    expect(run('PMX2', 'journalctl -u ceph-osd@1 -n 1 --no-pager').stdout).toContain(
       'Stopped ceph-osd@1.service - Ceph object storage daemon osd.1.',
     );
-    type('PMX2', 'pveceph start --service osd.1');
-    wait(60_000);
-    expect(type('PMX1', 'ceph health').stdout).toBe('HEALTH_OK\n');
+    run('PMX2', 'pveceph start --service osd.1');
+    advance(60_000);
+    expect(run('PMX1', 'ceph health').stdout).toBe('HEALTH_OK\n');
   });
 
   it('fails without its disk', () => {
-    const { type, fault, wait } = terminalOf('trio-ceph');
+    const { run, fault, advance } = openShell('trio-ceph');
     const disk = { host: 'PMX2', disk: 'nvme0n1' } as const;
     fault({ kind: 'pull-disk', ...disk });
-    expect(type('PMX2', 'systemctl is-active ceph-osd@1').stdout).toBe('failed\n');
-    type('PMX2', 'reboot');
-    wait(200_000);
-    expect(type('PMX2', 'systemctl is-active ceph-osd@1').stdout).toBe('failed\n');
+    expect(run('PMX2', 'systemctl is-active ceph-osd@1').stdout).toBe('failed\n');
+    run('PMX2', 'reboot');
+    advance(200_000);
+    expect(run('PMX2', 'systemctl is-active ceph-osd@1').stdout).toBe('failed\n');
     fault({ kind: 'plug-disk', ...disk });
-    expect(type('PMX2', 'systemctl is-active ceph-osd@1').stdout).toBe('active\n');
+    expect(run('PMX2', 'systemctl is-active ceph-osd@1').stdout).toBe('active\n');
   });
 });
 
@@ -120,26 +120,26 @@ Remove osd.0 mclock max capacity iops settings from config
 
 describe('pveceph osd destroy', () => {
   it('removes an OSD that is out and stopped, and frees its disk when asked to', () => {
-    const { type, wait } = sampleCluster();
-    const refusal = (command: string) => type('pve1', command).stderr;
+    const { run, advance } = sampleCluster();
+    const refusal = (command: string) => run('pve1', command).stderr;
     expect(refusal('pveceph osd destroy 0')).toBe('osd is in use (in == 1)\n');
     expect(refusal('pveceph osd destroy 1')).toBe('OSD osd.1 does not belong to node pve1!\n');
-    type('pve1', 'ceph osd out 0');
+    run('pve1', 'ceph osd out 0');
     expect(refusal('pveceph osd destroy 0')).toBe('osd is still running (up == 1)\n');
-    expect(type('pve1', 'pveceph stop --service osd.0').exit).toBe(0);
-    wait(100);
-    expect(type('pve1', 'pveceph osd destroy 0 --cleanup').stdout).toBe(DESTROYED);
-    expect(type('pve1', 'ceph osd tree').stdout).toMatch(/^-3 +0 +host pve1\n-5/m);
-    expect(type('pve1', 'systemctl status ceph-osd@0').stderr).toContain('could not be found');
-    expect(type('pve1', 'pveceph osd create /dev/sdb').exit).toBe(0);
+    expect(run('pve1', 'pveceph stop --service osd.0').exitCode).toBe(0);
+    advance(100);
+    expect(run('pve1', 'pveceph osd destroy 0 --cleanup').stdout).toBe(DESTROYED);
+    expect(run('pve1', 'ceph osd tree').stdout).toMatch(/^-3 +0 +host pve1\n-5/m);
+    expect(run('pve1', 'systemctl status ceph-osd@0').stderr).toContain('could not be found');
+    expect(run('pve1', 'pveceph osd create /dev/sdb').exitCode).toBe(0);
   });
 
   it('leaves the disk occupied without --cleanup', () => {
-    const { type, wait } = sampleCluster();
-    type('pve1', 'ceph osd out 0');
-    type('pve1', 'systemctl stop ceph-osd@0');
-    wait(100);
-    expect(type('pve1', 'pveceph osd destroy 0').exit).toBe(0);
-    expect(type('pve1', 'pveceph osd create /dev/sdb').stderr).toBe("device '/dev/sdb' is already in use\n");
+    const { run, advance } = sampleCluster();
+    run('pve1', 'ceph osd out 0');
+    run('pve1', 'systemctl stop ceph-osd@0');
+    advance(100);
+    expect(run('pve1', 'pveceph osd destroy 0').exitCode).toBe(0);
+    expect(run('pve1', 'pveceph osd create /dev/sdb').stderr).toBe("device '/dev/sdb' is already in use\n");
   });
 });

@@ -1,43 +1,43 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 import { sampleCluster } from './ceph-cluster.ts';
 
 describe('pveceph pool set', () => {
   it('applies only the changed settings, size first', () => {
-    const { type } = sampleCluster();
-    const result = type('pve1', 'pveceph pool set vm-pool --min_size 1 --size 2 --pg_num 32');
-    expect(result).toMatchObject({ exit: 0, stderr: '' });
+    const { run } = sampleCluster();
+    const result = run('pve1', 'pveceph pool set vm-pool --min_size 1 --size 2 --pg_num 32');
+    expect(result).toMatchObject({ exitCode: 0, stderr: '' });
     expect(result.stdout).toBe(`pool vm-pool: applying size = 2
 pool vm-pool: applying min_size = 1
 skipping 'pg_num', did not change
 `);
-    expect(type('pve2', 'ceph osd pool ls detail').stdout).toContain(
+    expect(run('pve2', 'ceph osd pool ls detail').stdout).toContain(
       "'vm-pool' replicated size 2 min_size 1 ",
     );
-    expect(type('pve1', 'pvenode task list | cat').stdout).toMatch(/cephsetpool.*vm-pool.*OK/);
+    expect(run('pve1', 'pvenode task list | cat').stdout).toMatch(/cephsetpool.*vm-pool.*OK/);
   });
 
   it('resets min_size to its default when size changes, as Ceph does', () => {
-    const { type } = sampleCluster();
-    type('pve1', 'ceph osd pool set vm-pool min_size 1');
-    expect(type('pve1', 'ceph osd pool set vm-pool size 2').stderr).toBe('set pool 2 size to 2\n');
-    expect(type('pve1', 'ceph osd pool ls detail').stdout).toContain('size 2 min_size 2 ');
-    expect(type('pve1', 'ceph osd pool set vm-pool size 1')).toMatchObject({
-      exit: 1,
+    const { run } = sampleCluster();
+    run('pve1', 'ceph osd pool set vm-pool min_size 1');
+    expect(run('pve1', 'ceph osd pool set vm-pool size 2').stderr).toBe('set pool 2 size to 2\n');
+    expect(run('pve1', 'ceph osd pool ls detail').stdout).toContain('size 2 min_size 2 ');
+    expect(run('pve1', 'ceph osd pool set vm-pool size 1')).toMatchObject({
+      exitCode: 1,
       stderr: 'Error EPERM: configuring pool size as 1 is disabled by default.\n',
     });
   });
 
   it('reports a setting that the monitors reject, and applies the rest', () => {
-    const { type } = sampleCluster();
-    const refused = type('pve1', 'pveceph pool set vm-pool --min_size 5 --pg_autoscale_mode warn');
-    expect(refused.exit).toBe(255);
+    const { run } = sampleCluster();
+    const refused = run('pve1', 'pveceph pool set vm-pool --min_size 5 --pg_autoscale_mode warn');
+    expect(refused.exitCode).toBe(255);
     expect(refused.stdout).toBe(`pool vm-pool: applying min_size = 5
 error with 'osd pool set': mon_cmd failed - pool min_size must be between 1 and size, which is set to 3
 pool vm-pool: applying pg_autoscale_mode = warn
 `);
     expect(refused.stderr).toBe('Could not set: min_size\n');
-    expect(type('pve1', 'pveceph pool set vm --size 2').stderr).toBe(
+    expect(run('pve1', 'pveceph pool set vm --size 2').stderr).toBe(
       "error with 'osd pool get': mon_cmd failed - unrecognized pool 'vm'\n",
     );
   });
@@ -45,29 +45,29 @@ pool vm-pool: applying pg_autoscale_mode = warn
 
 describe('pveceph pool destroy', () => {
   it('removes a pool, and its storage with --remove_storages', () => {
-    const { type } = sampleCluster();
-    type('pve1', 'pveceph pool create vms --add_storages');
-    expect(type('pve2', 'pveceph pool destroy vms --remove_storages')).toMatchObject({
-      exit: 0,
+    const { run } = sampleCluster();
+    run('pve1', 'pveceph pool create vms --add_storages');
+    expect(run('pve2', 'pveceph pool destroy vms --remove_storages')).toMatchObject({
+      exitCode: 0,
       stdout: "checking storage 'vms' for RBD images..\n",
       stderr: '',
     });
-    expect(type('pve1', 'ceph osd pool ls').stdout).toBe('.mgr\nvm-pool\n');
-    expect(type('pve1', 'cat /etc/pve/storage.cfg').stdout).not.toContain('rbd: vms');
-    expect(type('pve1', 'ceph health').stdout).toBe('HEALTH_OK\n');
+    expect(run('pve1', 'ceph osd pool ls').stdout).toBe('.mgr\nvm-pool\n');
+    expect(run('pve1', 'cat /etc/pve/storage.cfg').stdout).not.toContain('rbd: vms');
+    expect(run('pve1', 'ceph health').stdout).toBe('HEALTH_OK\n');
   });
 
   it('keeps a pool that has disks of guests, or that a file system needs', () => {
-    const { type } = sampleCluster();
-    type('pve1', 'pveceph pool create vms --add_storages');
-    type('pve1', 'pvesm alloc vms 100 vm-100-disk-0 1G');
-    const kept = type('pve1', 'pveceph pool destroy vms');
-    expect(kept).toMatchObject({ exit: 255, stderr: "ceph pool 'vms' still in use by storage 'vms'\n" });
-    type('pve1', 'pvesm free vms:vm-100-disk-0');
-    expect(type('pve1', 'pveceph pool destroy vms').exit).toBe(0);
-    type('pve1', 'pveceph mds create');
-    type('pve1', 'pveceph fs create');
-    expect(type('pve1', 'pveceph pool destroy cephfs_data').stderr).toBe(
+    const { run } = sampleCluster();
+    run('pve1', 'pveceph pool create vms --add_storages');
+    run('pve1', 'pvesm alloc vms 100 vm-100-disk-0 1G');
+    const kept = run('pve1', 'pveceph pool destroy vms');
+    expect(kept).toMatchObject({ exitCode: 255, stderr: "ceph pool 'vms' still in use by storage 'vms'\n" });
+    run('pve1', 'pvesm free vms:vm-100-disk-0');
+    expect(run('pve1', 'pveceph pool destroy vms').exitCode).toBe(0);
+    run('pve1', 'pveceph mds create');
+    run('pve1', 'pveceph fs create');
+    expect(run('pve1', 'pveceph pool destroy cephfs_data').stderr).toBe(
       "error with 'osd pool delete': mon_cmd failed - pool 'cephfs_data' is in use by CephFS\n",
     );
   });
@@ -75,7 +75,7 @@ describe('pveceph pool destroy', () => {
 
 describe('pveceph fs destroy', () => {
   it('removes a CephFS once its storage is disabled and no metadata server runs', () => {
-    const lab = new Console('trio-ceph');
+    const lab = openShell('trio-ceph');
     const pveceph = (line: string, host = 'PMX1') => lab.run(host, `pveceph ${line}`).text;
     const all = 'fs destroy cephfs --remove-storages 1 --remove-pools 1';
     expect(pveceph(all)).toContain("storage 'cephfs' is not disabled");
@@ -91,7 +91,7 @@ describe('pveceph fs destroy', () => {
 
 describe('pveceph pool get and purge', () => {
   it("show a pool's settings, and the services that prevent a purge", () => {
-    const lab = new Console('trio-ceph');
+    const lab = openShell('trio-ceph');
     lab.run('PMX1', 'pveceph pool set vm_nvme --min_size 1');
     expect(lab.run('PMX2', 'pveceph pool get vm_nvme --output-format json').text).toContain('"min_size":1,');
     expect(lab.run('PMX2', 'pveceph purge').text).toContain('- remove active OSD on PMX2\n');

@@ -1,7 +1,7 @@
 /** Large content passes through pipes, redirections and the core utilities like any other content. */
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { TestShell } from '../../small-world.ts';
+import { smallWorldShell } from '../../small-world.ts';
 
 /** Command line → output on the terminal. */
 const PRINTED: readonly (readonly [string, string])[] = [
@@ -86,36 +86,37 @@ const REFUSED: readonly (readonly [string, string, number])[] = [
 
 describe('big content', () => {
   it.each(PRINTED)('%s', (line, expected) => {
-    expect(new TestShell().type(line)).toBe(expected);
+    expect(smallWorldShell().type('PMX1', line).text).toBe(expected);
   });
 
   it.each(REFUSED)('is refused: %s', (line, message, exitCode) => {
-    const typist = new TestShell();
-    expect(typist.type(line, 100_000)).toBe(message);
-    expect(typist.exitCode).toBe(exitCode);
+    const shell = smallWorldShell();
+    expect(shell.type('PMX1', line, 100_000).text).toBe(message);
+    expect(shell.session('PMX1').lastExit).toBe(exitCode);
   });
 
   it('has the real SHA-256 sums for text and for zeros', () => {
     const sum = (bytes: Uint8Array | string) => createHash('sha256').update(bytes).digest('hex');
-    const typist = new TestShell();
+    const shell = smallWorldShell();
     expect(
-      typist.type(
+      shell.type(
+        'PMX1',
         'printf "grüße\\n" | sha256sum; sha256sum -b /etc/hostname; head -c 1M /dev/zero | sha256sum',
-      ),
+      ).text,
     ).toBe(`${sum('grüße\n')}  -\n${sum('PMX1\n')} */etc/hostname\n${sum(new Uint8Array(2 ** 20))}  -\n`);
-    expect(typist.type('echo a > "b\\c"; sha256sum "b\\c"; sha256sum --tag /etc/hostname')).toBe(
+    expect(shell.type('PMX1', 'echo a > "b\\c"; sha256sum "b\\c"; sha256sum --tag /etc/hostname').text).toBe(
       `\\${sum('a\n')}  b\\\\c\nSHA256 (/etc/hostname) = ${sum('PMX1\n')}\n`,
     );
     expect(
-      typist.type('sha256sum "b\\c" /etc/hostname > l; echo >> "b\\c"; sha256sum -c --quiet l'),
+      shell.type('PMX1', 'sha256sum "b\\c" /etc/hostname > l; echo >> "b\\c"; sha256sum -c --quiet l').text,
     ).toContain('b\\c: FAILED\n');
   });
 
   it('prints only a limited amount to a terminal', () => {
-    const typist = new TestShell();
-    expect(typist.type('head -c 1000000 /dev/urandom')).toMatch(/^\uFFFD{1,40}$/u);
-    expect(typist.type('head -c 1000000 /dev/zero')).toBe('');
-    expect(typist.type('yes | head -c 1G').length).toBeLessThan(100_000);
-    expect(typist.type('echo $(head -c 1000000000 /dev/urandom)').length).toBeLessThan(100);
+    const shell = smallWorldShell();
+    expect(shell.type('PMX1', 'head -c 1000000 /dev/urandom').text).toMatch(/^\uFFFD{1,40}$/u);
+    expect(shell.type('PMX1', 'head -c 1000000 /dev/zero').text).toBe('');
+    expect(shell.type('PMX1', 'yes | head -c 1G').text.length).toBeLessThan(100_000);
+    expect(shell.type('PMX1', 'echo $(head -c 1000000000 /dev/urandom)').text.length).toBeLessThan(100);
   });
 });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
-const on = new Console();
+const on = openShell();
 const sed = (args: string) => on.run('PMX1', `printf 'a\\nb\\na\\n' > f; sed ${args}`).text;
 
 // The results of GNU sed 4.9.

@@ -1,12 +1,12 @@
 /** Tests containers whose root file system is an RBD image in a shared Ceph pool. */
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
 const CREATE =
   'pct create 101 local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst --hostname web --rootfs vm_nvme:4';
 
-function withContainer(): Console {
-  const lab = new Console('trio-ceph');
+function withContainer(): Shell {
+  const lab = openShell('trio-ceph');
   lab.run('PMX1', `${CREATE} --start 1`);
   lab.advance(10_000);
   return lab;
@@ -14,7 +14,7 @@ function withContainer(): Console {
 
 describe('a container on Ceph', () => {
   it('runs from its own mapped RBD image', () => {
-    const lab = new Console('trio-ceph');
+    const lab = openShell('trio-ceph');
     expect(lab.run('PMX1', CREATE).text).toMatch(/^\/dev\/rbd0\nCreating filesystem with 1048576 4k blocks /);
     lab.run('PMX1', 'pct start 101; sleep 10');
     expect(lab.run('PMX1', 'pct exec 101 -- df -h / | tail -n1').text).toMatch(/^\/dev\/rbd0 +3\.9G /);

@@ -1,12 +1,12 @@
 /** Tests containers whose root file system is a raw image on the default storage `local`. */
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
 const IMAGE = '/var/lib/vz/images/101/vm-101-disk-0.raw';
 const CREATE = 'pct create 101 local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst --hostname dns1';
 
-function withContainer(scenario = 'pair', options = '--start 1'): Console {
-  const lab = new Console(scenario);
+function withContainer(scenario = 'pair', options = '--start 1'): Shell {
+  const lab = openShell(scenario);
   lab.run('PMX1', `${CREATE} ${options}`);
   lab.advance(10_000);
   return lab;
@@ -14,7 +14,7 @@ function withContainer(scenario = 'pair', options = '--start 1'): Console {
 
 describe('a container on a directory storage', () => {
   it('is created there by default, in a sparse raw image', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     const { text } = lab.run('PMX1', CREATE);
     expect(text.replace(/UUID: [0-9a-f-]{36}/, 'UUID: …')).toContain(
       `Formatting '${IMAGE}', fmt=raw size=4294967296 preallocation=off
@@ -53,7 +53,7 @@ extracting archive '`,
   });
 
   it('leaves nothing behind when its disk is too small for the template', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     expect(lab.run('PMX1', `${CREATE} --rootfs 0.1`).text).toBe(
       'unable to create CT 101 - No space left on device\n',
     );

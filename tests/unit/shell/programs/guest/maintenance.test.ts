@@ -1,14 +1,14 @@
 /** Tests the maintenance commands of `pct`: mount, rescan, suspend, resume, fsck, fstrim and console. */
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
-import { ContainerLab } from './container-lab.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
+import { containerLab } from './container-lab.ts';
 
 const IMAGE = '/var/lib/vz/images/101/vm-101-disk-0.raw';
 const ROOT = '/var/lib/lxc/101/rootfs';
 const CREATE = 'pct create 101 local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst --hostname dns1';
 
-function onLocal(options = ''): Console {
-  const lab = new Console('pair');
+function onLocal(options = ''): Shell {
+  const lab = openShell('pair');
   lab.run('PMX1', `${CREATE} ${options}`);
   return lab;
 }
@@ -31,17 +31,17 @@ describe('pct mount', () => {
   });
 
   it('also mounts a dataset, and keeps the lock but not the mount after a reboot', () => {
-    const lab = new ContainerLab();
+    const lab = containerLab();
     lab.create();
-    expect(lab.outputOf(`pct mount 101; cat ${ROOT}/etc/hostname; findmnt -n ${ROOT}`)).toMatch(
+    expect(lab.run('PMX1', `pct mount 101; cat ${ROOT}/etc/hostname; findmnt -n ${ROOT}`).text).toMatch(
       /\ndns1\n\S+rootfs tank\/subvol-101-disk-0 zfs /,
     );
     lab.fault({ kind: 'power-off', host: 'PMX1' });
     lab.fault({ kind: 'power-on', host: 'PMX1' });
     lab.advance(120_000);
     lab.open('PMX1');
-    expect(lab.outputOf(`ls ${ROOT}; pct destroy 101`)).toBe('CT is locked (mounted)\n');
-    expect(lab.outputOf('pct unmount 101; pct destroy 101')).toBe('');
+    expect(lab.run('PMX1', `ls ${ROOT}; pct destroy 101`).text).toBe('CT is locked (mounted)\n');
+    expect(lab.run('PMX1', 'pct unmount 101; pct destroy 101').text).toBe('');
   });
 });
 
@@ -93,7 +93,7 @@ describe('pct fsck and fstrim', () => {
 });
 
 describe('pct console', () => {
-  function type(lab: Console, data: string): string {
+  function type(lab: Shell, data: string): string {
     const before = lab.world.output.length;
     lab.simulation.apply({ kind: 'shell.type', session: 'PMX1', data });
     lab.advance(5000);

@@ -1,10 +1,10 @@
 /** Tests the options of `qm migrate`. */
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
 /** VM 100 runs on PMX1; both nodes have two pools as storages. */
-function lab(): { readonly migrate: (options: string) => string; readonly console: Console } {
-  const console = new Console('pair');
+function lab(): { readonly migrate: (options: string) => string; readonly console: Shell } {
+  const console = openShell('pair');
   for (const host of ['PMX1', 'PMX2']) {
     console.run(host, [
       'zpool create tank /dev/disk/by-id/nvme-A',

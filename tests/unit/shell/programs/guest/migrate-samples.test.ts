@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { PveRelease } from '#simulator/os/pve-releases.ts';
 import { presets } from '#simulator/scenarios/presets.ts';
-import { terminalOf } from '../pvecm-terminal.ts';
+import { openShell } from '../../../support/shell.ts';
 import { normalizeMigrationLog } from './migration-log.ts';
 
 const SAMPLE = `2022-11-22 10:31:00 starting migration of VM 100 to node 'pve2' (192.168.1.12)
@@ -65,18 +65,18 @@ function normalize(text: string): string {
 function migrationLog(release: PveRelease): string {
   const preset = presets['pair-qdevice'];
   const hosts = preset.hosts.map((host) => ({ ...host, release }));
-  const { type, wait } = terminalOf({ ...preset, hosts });
+  const { run, advance } = openShell({ ...preset, hosts });
   for (const host of ['PMX1', 'PMX2']) {
-    type(host, 'zpool create rpool mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B');
-    type(host, 'zfs create rpool/data');
+    run(host, 'zpool create rpool mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B');
+    run(host, 'zfs create rpool/data');
   }
-  type('PMX1', 'pvesm add zfspool local-zfs --pool rpool/data --content images,rootdir --sparse 1');
-  type('PMX1', 'qm create 100 --agent 1 --memory 2048 --scsi0 local-zfs:32');
-  type('PMX1', 'qm start 100');
-  wait(60_000);
-  type('PMX1', 'pvesr create-local-job 100-0 PMX2');
-  wait(90_000);
-  return type('PMX1', 'qm migrate 100 PMX2 --online --with-local-disks').stdout;
+  run('PMX1', 'pvesm add zfspool local-zfs --pool rpool/data --content images,rootdir --sparse 1');
+  run('PMX1', 'qm create 100 --agent 1 --memory 2048 --scsi0 local-zfs:32');
+  run('PMX1', 'qm start 100');
+  advance(60_000);
+  run('PMX1', 'pvesr create-local-job 100-0 PMX2');
+  advance(90_000);
+  return run('PMX1', 'qm migrate 100 PMX2 --online --with-local-disks').stdout;
 }
 
 describe('a live migration', () => {

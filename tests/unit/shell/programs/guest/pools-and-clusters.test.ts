@@ -1,12 +1,12 @@
 /** Tests resource pools, remote migration, disk import and storage scans. */
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const TEMPLATE = 'local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst';
 
 describe('--pool', () => {
   it('adds a new guest to the pool, and rejects an unknown pool', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     const outputOf = (line: string) => lab.run('PMX1', line).text;
     expect(outputOf('qm create 100 --pool web')).toBe(
       "403 Permission check failed (pool 'web' does not exist)\n",
@@ -24,7 +24,7 @@ describe('--pool', () => {
 
 describe('qm remote-migrate', () => {
   it("first checks the remote's reachability and identity, the permissions and the VMID", () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     lab.run('PMX1', 'qm create 100');
     const to = (endpoint: string) =>
       lab.run('PMX1', `qm remote-migrate 100 100 '${endpoint}' --target-bridge vmbr0 --target-storage local`)
@@ -53,7 +53,7 @@ describe('qm remote-migrate', () => {
 
 describe('qm disk import', () => {
   it('writes an image to a storage of any type', () => {
-    const lab = new Console('trio-ceph');
+    const lab = openShell('trio-ceph');
     lab.run('PMX1', 'qm create 200; echo begins >/root/a.raw; truncate -s 64M /root/a.raw');
     for (const storage of ['vm_nvme', 'local']) {
       const { text, exitCode } = lab.run('PMX1', `qm importdisk 200 /root/a.raw ${storage}`);
@@ -65,7 +65,7 @@ describe('qm disk import', () => {
 
 describe('pvesm scan', () => {
   it("prints the error of each protocol's client", () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     const scan = (args: string) => lab.run('PMX1', `pvesm scan ${args}`);
     expect(scan('nfs PMX2').text).toBe(
       "clnt_create: RPC: Program not registered\ncommand '/sbin/showmount --no-headers --exports 192.0.2.12' failed: exit code 1\n",

@@ -1,6 +1,6 @@
 /** Which newer ZFS snapshots block the rollback of a guest. */
 import { describe, test } from 'vitest';
-import { play } from '../../damage/play.ts';
+import { openShell } from '../../../support/shell.ts';
 
 describe.each([
   ['qm', '--scsi0 guests:1'],
@@ -15,7 +15,7 @@ describe.each([
   const list = 'PMX1# zfs list -t snapshot';
 
   test.each(['enable', 'disable'])('removes the snapshot of a job after pvesr %s', (verb) => {
-    play('pair', setup, `PMX1# pvesr ${verb} 200-0`, rollBack, '=> done', list, '!> __replicate_');
+    openShell('pair').play(setup, `PMX1# pvesr ${verb} 200-0`, rollBack, '=> done', list, '!> __replicate_');
   });
 
   test.each([
@@ -23,8 +23,7 @@ describe.each([
     ['zfs snapshot -r data@foreign', "'good' is not most recent snapshot"],
     ['zfs hold keep $(zfs list -H -t snapshot -o name | grep replicate)', 'cannot destroy snapshot'],
   ])('changes nothing after %s', (line, error) => {
-    play(
-      'pair',
+    openShell('pair').play(
       setup,
       `PMX1# ${line}`,
       rollBack,

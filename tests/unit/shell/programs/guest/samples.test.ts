@@ -1,6 +1,6 @@
 /** The complete samples of the command reference for `pct`, each from a state that was reached by commands. */
 import { expect, it } from 'vitest';
-import { ContainerLab } from './container-lab.ts';
+import { containerLab } from './container-lab.ts';
 import { normalizeMigrationLog } from './migration-log.ts';
 
 const MINUTE_MS = 60_000;
@@ -39,9 +39,9 @@ function normalize(text: string): string {
 }
 
 it('migrates a container in restart mode, as recorded', () => {
-  const lab = new ContainerLab('rpool/data', 'local-zfs');
+  const lab = containerLab('rpool/data', 'local-zfs');
   lab.create('--hostname dns1 --start 1', 200);
-  lab.outputOf("pvesr create-local-job 200-0 PMX2 --schedule '*/5'");
+  lab.run('PMX1', "pvesr create-local-job 200-0 PMX2 --schedule '*/5'").text;
   lab.advance(6 * MINUTE_MS);
-  expect(normalize(lab.outputOf('pct migrate 200 PMX2 --restart'))).toBe(normalize(MIGRATION));
+  expect(normalize(lab.run('PMX1', 'pct migrate 200 PMX2 --restart').text)).toBe(normalize(MIGRATION));
 });

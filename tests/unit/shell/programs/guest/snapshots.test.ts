@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { terminalOf } from '../pvecm-terminal.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const CONF = '/etc/pve/qemu-server/100.conf';
 
 /** Creates a cluster with a VM whose disk is on a local ZFS pool. */
 function withVm() {
-  const cluster = terminalOf('pair');
+  const cluster = openShell('pair');
   for (const line of [
     'zpool create tank mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B',
     "printf 'zfspool: vmdata\\n\\tpool tank\\n\\tsparse 1\\n\\n' >> /etc/pve/storage.cfg",
     'zfs create -s -V 32G tank/vm-100-disk-0',
     `printf 'memory: 1024\\nname: web\\nscsi0: vmdata:vm-100-disk-0,size=32G\\n' > ${CONF}`,
   ])
-    expect(cluster.type('PMX1', line).stderr).toBe('');
+    expect(cluster.run('PMX1', line).stderr).toBe('');
   const outputOf = (line: string) => {
-    const { stdout, stderr } = cluster.type('PMX1', line);
+    const { stdout, stderr } = cluster.run('PMX1', line);
     return stdout + stderr;
   };
   return { ...cluster, all: outputOf, diskSnapshots: () => outputOf('zfs list -Ht snapshot -o name') };

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
 /** Three equal nodes, of which one runs all resources: the greatest possible imbalance. */
-function lopsided(crs: string): Console {
-  const on = new Console('trio-ceph');
+function lopsided(crs: string): Shell {
+  const on = openShell('trio-ceph');
   on.run('PMX1', 'for id in 301 302; do qm create $id --memory 1024; ha-manager add vm:$id; done');
   on.run('PMX1', `pvesh set /cluster/options --crs ${crs}`);
   on.advance(180_000);
   return on;
 }
 
-const master = (on: Console): string => on.run('PMX2', 'ha-manager status | grep ^master').text;
+const master = (on: Shell): string => on.run('PMX2', 'ha-manager status | grep ^master').text;
 
 describe('the load imbalance', () => {
   it('is shown in per cent by the status and the API, also while HA is disarmed', () => {

@@ -21,10 +21,7 @@ function lastLog({ world }: Cluster, host = 'PMX1'): string {
 describe('qm tasks', () => {
   it('record the error that the terminal shows', () => {
     const cluster = haCluster([100], []);
-    cluster.type(
-      'PMX1',
-      'qm start 100; qm start 100; qm shutdown 100 --timeout 1; qm stop 100; qm start 999',
-    );
+    cluster.run('PMX1', 'qm start 100; qm start 100; qm shutdown 100 --timeout 1; qm stop 100; qm start 999');
     expect(taskSummaries(cluster)).toEqual([
       'qmstart 100: OK',
       'qmstart 100: VM 100 already running',
@@ -37,19 +34,19 @@ describe('qm tasks', () => {
 
   it('record an interrupt when the worker is terminated', () => {
     const cluster = haCluster([100], []);
-    cluster.type('PMX1', 'qm start 100');
-    cluster.type('PMX1', 'timeout 2 qm shutdown 100');
+    cluster.run('PMX1', 'qm start 100');
+    cluster.run('PMX1', 'timeout 2 qm shutdown 100');
     expect(taskSummaries(cluster).at(-1)).toBe('qmshutdown 100: received interrupt');
   });
 
   it('are also created when HA starts and stops a VM', () => {
     const cluster = haCluster([100]);
-    cluster.wait(SETTLED_MS);
+    cluster.advance(SETTLED_MS);
     expect(taskSummaries(cluster)).toEqual(['qmstart 100: OK']);
     expect(lastLog(cluster)).toBe('task started by HA resource agent\nTASK OK\n');
-    cluster.type('PMX1', 'qm shutdown 100');
+    cluster.run('PMX1', 'qm shutdown 100');
     expect(lastLog(cluster)).toBe('Requesting HA stop for VM 100\nTASK OK\n');
-    cluster.wait(SETTLED_MS);
+    cluster.advance(SETTLED_MS);
     expect(taskSummaries(cluster).slice(1)).toEqual(['hastop 100: OK', 'qmshutdown 100: OK']);
   });
 });

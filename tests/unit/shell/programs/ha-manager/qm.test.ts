@@ -8,105 +8,109 @@ const BAD = '400 Parameter verification failed.\n';
 
 describe('a VM', () => {
   it('is created, shown and changed', () => {
-    const { type, stdout } = haCluster([]);
-    expect(type('PMX1', 'qm list')).toMatchObject({ stdout: '', exit: 0 });
-    expect(type('PMX1', 'qm create 104 --name web1 --memory 2048 --cores 2')).toMatchObject({
+    const { run } = haCluster([]);
+    expect(run('PMX1', 'qm list')).toMatchObject({ stdout: '', exitCode: 0 });
+    expect(run('PMX1', 'qm create 104 --name web1 --memory 2048 --cores 2')).toMatchObject({
       stdout: '',
       stderr: '',
-      exit: 0,
+      exitCode: 0,
     });
-    expect(stdout('qm config 104').replace(VOLATILE_LINES, '')).toBe(
+    expect(run('PMX1', 'qm config 104').stdout.replace(VOLATILE_LINES, '')).toBe(
       'boot: \ncores: 2\nmemory: 2048\nname: web1\n',
     );
-    expect(stdout('qm set 104 --memory 4096 --onboot 1')).toBe('update VM 104: -memory 4096 -onboot 1\n');
-    expect(stdout('cat /etc/pve/qemu-server/104.conf', 'PMX1').replace(VOLATILE_LINES, '')).toBe(
+    expect(run('PMX1', 'qm set 104 --memory 4096 --onboot 1').stdout).toBe(
+      'update VM 104: -memory 4096 -onboot 1\n',
+    );
+    expect(run('PMX1', 'cat /etc/pve/qemu-server/104.conf').stdout.replace(VOLATILE_LINES, '')).toBe(
       'boot: \ncores: 2\nmemory: 4096\nname: web1\nonboot: 1\n',
     );
-    stdout('qm create 101');
-    expect(stdout('qm list')).toBe(
+    run('PMX1', 'qm create 101').stdout;
+    expect(run('PMX1', 'qm list').stdout).toBe(
       `${HEAD}       101 VM 101               stopped    512                0.00 0         \n` +
         '       104 web1                 stopped    4096               0.00 0         \n',
     );
-    expect(stdout('qm list', 'PMX2')).toBe('');
+    expect(run('PMX2', 'qm list').stdout).toBe('');
   });
 
   it('gets "not simulated" for real qm commands, and "unknown" only for invalid ones', () => {
-    const { type } = haCluster([100], []);
-    const run = (line: string) => type('PMX1', line);
-    expect(run('qm mtunnel')).toMatchObject({ stderr: 'qm mtunnel: not simulated yet\n', exit: 255 });
-    expect(run('qm set 100 --scsi99 x').stderr).toContain('Unknown option: scsi99');
-    expect(run('qm strat 100').stderr).toContain("ERROR: unknown command 'qm strat'");
+    const { run } = haCluster([100], []);
+    expect(run('PMX1', 'qm mtunnel')).toMatchObject({
+      stderr: 'qm mtunnel: not simulated yet\n',
+      exitCode: 255,
+    });
+    expect(run('PMX1', 'qm set 100 --scsi99 x').stderr).toContain('Unknown option: scsi99');
+    expect(run('PMX1', 'qm strat 100').stderr).toContain("ERROR: unknown command 'qm strat'");
   });
 
   it('is started and stopped without output, and listed with its PID', () => {
-    const { type, stdout, world, wait } = haCluster([100], []);
-    expect(type('PMX1', 'qm start 100')).toMatchObject({ stdout: '', stderr: '', exit: 0 });
-    expect(stdout('qm status 100')).toBe('status: running\n');
+    const { run, world, advance } = haCluster([100], []);
+    expect(run('PMX1', 'qm start 100')).toMatchObject({ stdout: '', stderr: '', exitCode: 0 });
+    expect(run('PMX1', 'qm status 100').stdout).toBe('status: running\n');
     const pid = world.guests.running.PMX1?.['100']?.pid;
-    expect(stdout('qm list')).toContain(` running    512                0.00 ${pid} `);
-    expect(type('PMX1', 'qm start 100')).toMatchObject({ stderr: 'VM 100 already running\n', exit: 255 });
-    expect(type('PMX1', 'qm stop 100')).toMatchObject({ stdout: '', stderr: '', exit: 0 });
-    expect(stdout('qm status 100')).toBe('status: stopped\n');
-    stdout('qm start 100');
-    wait(SETTLED_MS);
-    const shutdown = type('PMX1', 'qm shutdown 100');
-    expect(shutdown).toMatchObject({ stdout: '', stderr: '', exit: 0 });
+    expect(run('PMX1', 'qm list').stdout).toContain(` running    512                0.00 ${pid} `);
+    expect(run('PMX1', 'qm start 100')).toMatchObject({ stderr: 'VM 100 already running\n', exitCode: 255 });
+    expect(run('PMX1', 'qm stop 100')).toMatchObject({ stdout: '', stderr: '', exitCode: 0 });
+    expect(run('PMX1', 'qm status 100').stdout).toBe('status: stopped\n');
+    run('PMX1', 'qm start 100').stdout;
+    advance(SETTLED_MS);
+    const shutdown = run('PMX1', 'qm shutdown 100');
+    expect(shutdown).toMatchObject({ stdout: '', stderr: '', exitCode: 0 });
     expect(shutdown.tookMs).toBeGreaterThan(1000);
-    expect(stdout('qm status 100')).toBe('status: stopped\n');
-    expect(type('PMX1', 'qm shutdown 100; qm stop 100')).toMatchObject({ stderr: '', exit: 0 });
+    expect(run('PMX1', 'qm status 100').stdout).toBe('status: stopped\n');
+    expect(run('PMX1', 'qm shutdown 100; qm stop 100')).toMatchObject({ stderr: '', exitCode: 0 });
   });
 
   it('times out if it ignores a shutdown, unless --forceStop is given', () => {
-    const { type, stdout } = haCluster([100], []);
-    stdout('qm start 100');
-    expect(type('PMX1', 'qm shutdown 100 --timeout 2')).toMatchObject({
+    const { run } = haCluster([100], []);
+    run('PMX1', 'qm start 100').stdout;
+    expect(run('PMX1', 'qm shutdown 100 --timeout 2')).toMatchObject({
       stderr: 'VM quit/powerdown failed - got timeout\n',
-      exit: 255,
+      exitCode: 255,
     });
-    expect(stdout('qm status 100')).toBe('status: running\n');
-    expect(type('PMX1', 'qm shutdown 100 --timeout 1 --forceStop')).toMatchObject({ stderr: '', exit: 0 });
-    expect(stdout('qm status 100')).toBe('status: stopped\n');
+    expect(run('PMX1', 'qm status 100').stdout).toBe('status: running\n');
+    expect(run('PMX1', 'qm shutdown 100 --timeout 1 --forceStop')).toMatchObject({ stderr: '', exitCode: 0 });
+    expect(run('PMX1', 'qm status 100').stdout).toBe('status: stopped\n');
   });
 
   it('migrates with its config file, stopped or running', () => {
-    const { type, stdout } = haCluster([100], []);
-    expect(type('PMX1', 'qm migrate 100 PMX2')).toMatchObject({ stderr: '', exit: 0 });
-    expect(stdout('qm list', 'PMX2')).toContain('       100 ');
-    stdout('qm start 100', 'PMX2');
-    expect(type('PMX2', 'qm migrate 100 PMX3 --online').exit).toBe(0);
-    expect(stdout('qm status 100', 'PMX3')).toBe('status: running\n');
-    expect(type('PMX2', 'qm status 100').exit).toBe(255);
+    const { run } = haCluster([100], []);
+    expect(run('PMX1', 'qm migrate 100 PMX2')).toMatchObject({ stderr: '', exitCode: 0 });
+    expect(run('PMX2', 'qm list').stdout).toContain('       100 ');
+    run('PMX2', 'qm start 100').stdout;
+    expect(run('PMX2', 'qm migrate 100 PMX3 --online').exitCode).toBe(0);
+    expect(run('PMX3', 'qm status 100').stdout).toBe('status: running\n');
+    expect(run('PMX2', 'qm status 100').exitCode).toBe(255);
   });
 
   it('migrates offline when stopped, even with --online', () => {
-    const { type, stdout } = haCluster([100], []);
-    expect(type('PMX1', 'qm migrate 100 PMX2 --online')).toMatchObject({
+    const { run } = haCluster([100], []);
+    expect(run('PMX1', 'qm migrate 100 PMX2 --online')).toMatchObject({
       stderr: "VM isn't running. Doing offline migration instead.\n",
-      exit: 0,
+      exitCode: 0,
     });
-    expect(stdout('qm status 100', 'PMX2')).toBe('status: stopped\n');
+    expect(run('PMX2', 'qm status 100').stdout).toBe('status: stopped\n');
   });
 
   it('is destroyed, and removed from HA with --purge', () => {
-    const { type, stdout } = haCluster([100, 101], [101]);
-    expect(type('PMX1', 'qm destroy 100 --purge')).toMatchObject({
+    const { run } = haCluster([100, 101], [101]);
+    expect(run('PMX1', 'qm destroy 100 --purge')).toMatchObject({
       stdout: 'purging VM 100 from related configurations..\n',
-      exit: 0,
+      exitCode: 0,
     });
-    expect(type('PMX1', 'ha-manager set 101 --state ignored; qm destroy 101').stderr).toBe(
+    expect(run('PMX1', 'ha-manager set 101 --state ignored; qm destroy 101').stderr).toBe(
       'unable to remove VM 101 - used in HA resources and purge parameter not set.\n',
     );
-    expect(stdout('qm destroy 101 --purge')).toBe(
+    expect(run('PMX1', 'qm destroy 101 --purge').stdout).toBe(
       'purging VM 101 from related configurations..\nNOTE: removed VM 101 from HA resource configuration.\n',
     );
-    expect(stdout('ha-manager config; qm list')).toBe('');
+    expect(run('PMX1', 'ha-manager config; qm list').stdout).toBe('');
   });
 });
 
 describe('qm refuses', () => {
-  const { type, stdout, lose } = haCluster([100, 101, 102], []);
-  stdout('qm start 100; qm migrate 102 PMX2');
-  stdout("printf 'hostname: dns1\\n' > /etc/pve/nodes/PMX1/lxc/200.conf");
+  const { run, lose } = haCluster([100, 101, 102], []);
+  run('PMX1', 'qm start 100; qm migrate 102 PMX2').stdout;
+  run('PMX1', "printf 'hostname: dns1\\n' > /etc/pve/nodes/PMX1/lxc/200.conf").stdout;
 
   const refusals: readonly [string, string][] = [
     ['create 100', "unable to create VM 100 - VM 100 already exists on node 'PMX1'\n"],
@@ -139,78 +143,80 @@ describe('qm refuses', () => {
   ];
 
   it.each(refusals)('%s', (words, stderr) => {
-    expect(type('PMX1', `qm ${words}`)).toMatchObject({ stdout: '', stderr, exit: 255 });
-    expect(stdout('qm status 100; qm status 101')).toBe('status: running\nstatus: stopped\n');
+    expect(run('PMX1', `qm ${words}`)).toMatchObject({ stdout: '', stderr, exitCode: 255 });
+    expect(run('PMX1', 'qm status 100; qm status 101').stdout).toBe('status: running\nstatus: stopped\n');
   });
 
   it('commands that need quorum after it is lost', () => {
     lose('PMX2', 0);
     lose('PMX3', 10_000);
     const noQuorum = 'cluster not ready - no quorum?\n';
-    expect(type('PMX1', 'qm start 101').stderr).toBe(noQuorum);
-    expect(type('PMX1', 'qm create 150').stderr).toBe(noQuorum);
-    expect(type('PMX1', 'qm migrate 100 PMX2 --online').stderr).toBe(noQuorum);
-    expect(type('PMX1', 'qm set 100 --memory 64').stderr).toMatch(
+    expect(run('PMX1', 'qm start 101').stderr).toBe(noQuorum);
+    expect(run('PMX1', 'qm create 150').stderr).toBe(noQuorum);
+    expect(run('PMX1', 'qm migrate 100 PMX2 --online').stderr).toBe(noQuorum);
+    expect(run('PMX1', 'qm set 100 --memory 64').stderr).toMatch(
       /^unable to open file '\/etc\/pve\/nodes\/PMX1\/qemu-server\/100\.conf\.tmp\.\d+' - Permission denied\n$/,
     );
-    expect(type('PMX1', 'qm stop 100')).toMatchObject({ stderr: '', exit: 0 });
+    expect(run('PMX1', 'qm stop 100')).toMatchObject({ stderr: '', exitCode: 0 });
   });
 });
 
 describe('an HA-managed VM', () => {
   it('is started, stopped and migrated by HA, to which qm forwards the request', () => {
-    const { type, stdout, wait } = haCluster([100]);
-    wait(SETTLED_MS);
-    expect(type('PMX1', 'qm migrate 100 PMX2 --online')).toMatchObject({
+    const { run, advance } = haCluster([100]);
+    advance(SETTLED_MS);
+    expect(run('PMX1', 'qm migrate 100 PMX2 --online')).toMatchObject({
       stdout: 'Requesting HA migration for VM 100 to node PMX2\n',
-      exit: 0,
+      exitCode: 0,
     });
-    expect(stdout('cat /etc/pve/ha/crm_commands')).toBe('migrate vm:100 PMX2\n');
-    wait(SETTLED_MS);
-    expect(stdout('qm status 100', 'PMX2')).toBe('status: running\n');
-    expect(stdout('qm shutdown 100 --timeout 90', 'PMX2')).toBe('Requesting HA stop for VM 100\n');
-    expect(stdout('cat /etc/pve/ha/crm_commands')).toBe('stop vm:100 90\n');
-    wait(SETTLED_MS);
-    expect(stdout('qm status 100', 'PMX2')).toBe('status: stopped\n');
-    expect(stdout('ha-manager config')).toBe('vm:100\n\tstate stopped\n\n');
-    expect(stdout('qm start 100', 'PMX2')).toBe('Requesting HA start for VM 100\n');
-    expect(stdout('ha-manager config')).toBe('vm:100\n\tstate started\n\n');
-    wait(SETTLED_MS);
-    expect(stdout('qm status 100', 'PMX2')).toBe('status: running\n');
-    expect(stdout('qm stop 100', 'PMX2')).toBe('Requesting HA stop for VM 100\n');
-    wait(SETTLED_MS);
-    expect(stdout('ha-manager status')).toContain('service vm:100 (PMX2, stopped)\n');
+    expect(run('PMX1', 'cat /etc/pve/ha/crm_commands').stdout).toBe('migrate vm:100 PMX2\n');
+    advance(SETTLED_MS);
+    expect(run('PMX2', 'qm status 100').stdout).toBe('status: running\n');
+    expect(run('PMX2', 'qm shutdown 100 --timeout 90').stdout).toBe('Requesting HA stop for VM 100\n');
+    expect(run('PMX1', 'cat /etc/pve/ha/crm_commands').stdout).toBe('stop vm:100 90\n');
+    advance(SETTLED_MS);
+    expect(run('PMX2', 'qm status 100').stdout).toBe('status: stopped\n');
+    expect(run('PMX1', 'ha-manager config').stdout).toBe('vm:100\n\tstate stopped\n\n');
+    expect(run('PMX2', 'qm start 100').stdout).toBe('Requesting HA start for VM 100\n');
+    expect(run('PMX1', 'ha-manager config').stdout).toBe('vm:100\n\tstate started\n\n');
+    advance(SETTLED_MS);
+    expect(run('PMX2', 'qm status 100').stdout).toBe('status: running\n');
+    expect(run('PMX2', 'qm stop 100').stdout).toBe('Requesting HA stop for VM 100\n');
+    advance(SETTLED_MS);
+    expect(run('PMX1', 'ha-manager status').stdout).toContain('service vm:100 (PMX2, stopped)\n');
   });
 
   it('gets the error and the failed command when HA rejects a request', () => {
-    const { type, stdout, wait, lose } = haCluster([100, 101]);
-    stdout('ha-manager rules add resource-affinity apart --resources vm:100,vm:101 --affinity negative');
-    wait(SETTLED_MS);
+    const { run, advance, lose } = haCluster([100, 101]);
+    run('PMX1', 'ha-manager rules add resource-affinity apart --resources vm:100,vm:101 --affinity negative')
+      .stdout;
+    advance(SETTLED_MS);
     const [own, otherNode] = ['100', '101'].map(
-      (vmid) => new RegExp(`service vm:${vmid} \\((PMX\\d)`).exec(stdout('ha-manager status'))?.[1] ?? '',
+      (vmid) =>
+        new RegExp(`service vm:${vmid} \\((PMX\\d)`).exec(run('PMX1', 'ha-manager status').stdout)?.[1] ?? '',
     );
-    expect(type(own ?? '', `qm migrate 100 ${otherNode} --online`)).toMatchObject({
+    expect(run(own ?? '', `qm migrate 100 ${otherNode} --online`)).toMatchObject({
       stdout: expect.stringMatching(
         new RegExp(
           `^Requesting HA migration for VM 100 to node ${otherNode}\ncannot migrate resource 'vm:100' to node '${otherNode}':\n\n- resource .*\n$`,
         ),
       ),
       stderr: `command 'ha-manager migrate vm:100 ${otherNode}' failed: exit code 255\n`,
-      exit: 255,
+      exitCode: 255,
     });
     const others = ['PMX1', 'PMX2', 'PMX3'].filter((node) => node !== own);
     for (const node of others) lose(node, 0);
-    wait(10_000);
-    expect(type(own ?? '', 'qm stop 100')).toMatchObject({
+    advance(10_000);
+    expect(run(own ?? '', 'qm stop 100')).toMatchObject({
       stdout: "Requesting HA stop for VM 100\ncfs-lock 'domain-ha' error: no quorum!\n",
       stderr: "command 'ha-manager crm-command stop vm:100 0' failed: exit code 255\n",
-      exit: 255,
+      exitCode: 255,
     });
   });
 
   it('is controlled directly by qm in the state ignored', () => {
-    const { stdout } = haCluster([100]);
-    expect(stdout('ha-manager set 100 --state ignored; qm start 100; qm status 100')).toBe(
+    const { run } = haCluster([100]);
+    expect(run('PMX1', 'ha-manager set 100 --state ignored; qm start 100; qm status 100').stdout).toBe(
       'status: running\n',
     );
   });

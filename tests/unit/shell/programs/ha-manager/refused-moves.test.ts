@@ -1,6 +1,6 @@
 /** Node affinity limits where an administrator can move an HA resource. */
 import { expect, test } from 'vitest';
-import { play } from '../../damage/play.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const GUESTS = `PMX1# qm create 100; qm create 101; ha-manager add vm:100; ha-manager add vm:101
   @ advance 1m`;
@@ -19,8 +19,7 @@ test.each([
   ['PMX1 --disable 1', 1, 'PMX2'],
 ])('with the nodes %s and failback %i, a migration to PMX2 ends on %s', (nodes, failback, node) => {
   const mark = node === 'PMX1' ? '=>' : '!>';
-  play(
-    'trio',
+  openShell('trio').play(
     GUESTS,
     `${RULE} ${nodes}; ha-manager set vm:100 --failback ${failback}
     PMX1# ha-manager migrate vm:100 PMX2
@@ -33,8 +32,7 @@ test.each([
 });
 
 test('every way of requesting the move is refused', () => {
-  const { world } = play(
-    'trio',
+  const { world } = openShell('trio').play(
     GUESTS,
     `${RULE} PMX1:2,PMX2:1
     PMX1# ha-manager relocate vm:100 PMX2
@@ -52,8 +50,7 @@ test('every way of requesting the move is refused', () => {
 });
 
 test('a node in maintenance mode does not count, and a companion inherits the rule', () => {
-  play(
-    'trio',
+  openShell('trio').play(
     GUESTS,
     `${RULE} PMX1
     PMX1# ha-manager rules add resource-affinity pair --resources vm:100,vm:101 --affinity positive
@@ -69,8 +66,7 @@ test('a node in maintenance mode does not count, and a companion inherits the ru
 });
 
 test('with a group of Proxmox VE 8, the guest moves and comes back', () => {
-  play(
-    'pair-qdevice-8.4',
+  openShell('pair-qdevice-8.4').play(
     GUESTS,
     `PMX1# ha-manager groupadd home --nodes PMX1:2,PMX2:1; ha-manager set vm:100 --group home
     PMX1# ha-manager migrate vm:100 PMX2

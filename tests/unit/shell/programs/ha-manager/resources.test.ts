@@ -5,58 +5,60 @@ const CONFIG = 'ha-manager config';
 
 describe('an HA resource', () => {
   it('is started on its current node, and listed with its settings', () => {
-    const { type, stdout, wait } = haCluster([100, 101], []);
-    expect(type('PMX1', 'ha-manager add 101 --max_restart 3 --comment "web server"')).toMatchObject({
+    const { run, advance } = haCluster([100, 101], []);
+    expect(run('PMX1', 'ha-manager add 101 --max_restart 3 --comment "web server"')).toMatchObject({
       stdout: '',
       stderr: '',
-      exit: 0,
+      exitCode: 0,
     });
-    stdout('ha-manager add vm:100 --state stopped --failback 0');
-    expect(stdout(CONFIG)).toBe(
+    run('PMX1', 'ha-manager add vm:100 --state stopped --failback 0').stdout;
+    expect(run('PMX1', CONFIG).stdout).toBe(
       'vm:100\n\tfailback 0\n\tstate stopped\n\nvm:101\n\tcomment web server\n\tmax_restart 3\n\n',
     );
-    wait(SETTLED_MS);
-    expect(stdout('qm status 101')).toBe('status: running\n');
-    expect(stdout('qm status 100')).toBe('status: stopped\n');
+    advance(SETTLED_MS);
+    expect(run('PMX1', 'qm status 101').stdout).toBe('status: running\n');
+    expect(run('PMX1', 'qm status 100').stdout).toBe('status: stopped\n');
   });
 
   it('changes only the given settings', () => {
-    const { stdout } = haCluster([100]);
-    expect(stdout('ha-manager set 100 --max_relocate 2 --state stopped --comment x')).toBe('');
-    expect(stdout('ha-manager set vm:100 --max_restart 0 --delete comment,state')).toBe('');
-    expect(stdout(CONFIG)).toBe('vm:100\n\tmax_relocate 2\n\tmax_restart 0\n\n');
+    const { run } = haCluster([100]);
+    expect(run('PMX1', 'ha-manager set 100 --max_relocate 2 --state stopped --comment x').stdout).toBe('');
+    expect(run('PMX1', 'ha-manager set vm:100 --max_restart 0 --delete comment,state').stdout).toBe('');
+    expect(run('PMX1', CONFIG).stdout).toBe('vm:100\n\tmax_relocate 2\n\tmax_restart 0\n\n');
   });
 
   it('keeps running when it is removed from HA', () => {
-    const { stdout, wait } = haCluster([100]);
-    wait(SETTLED_MS);
-    expect(stdout('ha-manager remove 100')).toBe('');
-    expect(stdout(CONFIG)).toBe('');
-    wait(SETTLED_MS);
-    expect(stdout('qm status 100')).toBe('status: running\n');
-    expect(stdout('ha-manager status')).not.toContain('vm:100');
+    const { run, advance } = haCluster([100]);
+    advance(SETTLED_MS);
+    expect(run('PMX1', 'ha-manager remove 100').stdout).toBe('');
+    expect(run('PMX1', CONFIG).stdout).toBe('');
+    advance(SETTLED_MS);
+    expect(run('PMX1', 'qm status 100').stdout).toBe('status: running\n');
+    expect(run('PMX1', 'ha-manager status').stdout).not.toContain('vm:100');
   });
 
   it('is also removed from its rules, unless --purge is 0', () => {
-    const { stdout } = haCluster([100, 101, 102]);
-    stdout('ha-manager rules add node-affinity alone --resources vm:100 --nodes PMX1');
-    stdout(
+    const { run } = haCluster([100, 101, 102]);
+    run('PMX1', 'ha-manager rules add node-affinity alone --resources vm:100 --nodes PMX1').stdout;
+    run(
+      'PMX1',
       'ha-manager rules add resource-affinity three --resources vm:100,vm:101,vm:102 --affinity positive',
-    );
-    stdout('ha-manager remove 101 --purge 0');
-    expect(stdout('cat /etc/pve/ha/rules.cfg')).toContain('resources vm:100,vm:101,vm:102\n');
-    stdout('ha-manager remove 100');
-    expect(stdout('cat /etc/pve/ha/rules.cfg')).toBe(
+    ).stdout;
+    run('PMX1', 'ha-manager remove 101 --purge 0').stdout;
+    expect(run('PMX1', 'cat /etc/pve/ha/rules.cfg').stdout).toContain('resources vm:100,vm:101,vm:102\n');
+    run('PMX1', 'ha-manager remove 100').stdout;
+    expect(run('PMX1', 'cat /etc/pve/ha/rules.cfg').stdout).toBe(
       'resource-affinity: three\n\taffinity positive\n\tresources vm:101,vm:102\n\n',
     );
   });
 });
 
 describe('a request is refused', () => {
-  const { type, stdout, lose } = haCluster([100, 101, 102], [100, 101]);
-  stdout('ha-manager set 101 --state ignored');
-  stdout("printf 'hostname: dns1\\n' > /etc/pve/nodes/PMX1/lxc/200.conf");
-  stdout('ha-manager rules add resource-affinity apart --resources vm:100,vm:101 --affinity negative');
+  const { run, lose } = haCluster([100, 101, 102], [100, 101]);
+  run('PMX1', 'ha-manager set 101 --state ignored').stdout;
+  run('PMX1', "printf 'hostname: dns1\\n' > /etc/pve/nodes/PMX1/lxc/200.conf").stdout;
+  run('PMX1', 'ha-manager rules add resource-affinity apart --resources vm:100,vm:101 --affinity negative')
+    .stdout;
 
   const refusals: readonly [string, string][] = [
     ['add 100 --type ct', 'types does not match\n'],
@@ -92,57 +94,57 @@ describe('a request is refused', () => {
   ];
 
   it.each(refusals)('ha-manager %s', (args, stderr) => {
-    const before = stdout(CONFIG);
-    expect(type('PMX1', `ha-manager ${args}`)).toMatchObject({ stdout: '', stderr, exit: 255 });
-    expect(stdout(CONFIG)).toBe(before);
-    expect(stdout('cat /etc/pve/ha/crm_commands')).toBe('');
+    const before = run('PMX1', CONFIG).stdout;
+    expect(run('PMX1', `ha-manager ${args}`)).toMatchObject({ stdout: '', stderr, exitCode: 255 });
+    expect(run('PMX1', CONFIG).stdout).toBe(before);
+    expect(run('PMX1', 'cat /etc/pve/ha/crm_commands').stdout).toBe('');
   });
 
   it('without quorum', () => {
     lose('PMX2', 0);
     lose('PMX3', 10_000);
     const lock = "cfs-lock 'domain-ha' error: no quorum!\n";
-    expect(type('PMX1', 'ha-manager add 102').stderr).toBe('cluster not ready - no quorum?\n');
-    expect(type('PMX1', 'ha-manager set 100 --state stopped').stderr).toBe(
+    expect(run('PMX1', 'ha-manager add 102').stderr).toBe('cluster not ready - no quorum?\n');
+    expect(run('PMX1', 'ha-manager set 100 --state stopped').stderr).toBe(
       `update resources config failed: ${lock}`,
     );
-    expect(type('PMX1', 'ha-manager remove 100').stderr).toBe(`delete resource failed: ${lock}`);
-    expect(type('PMX1', 'ha-manager migrate 100 PMX2').stderr).toBe(lock);
+    expect(run('PMX1', 'ha-manager remove 100').stderr).toBe(`delete resource failed: ${lock}`);
+    expect(run('PMX1', 'ha-manager migrate 100 PMX2').stderr).toBe(lock);
   });
 });
 
 describe('a service in error', () => {
-  const { type, stdout } = haCluster([100]);
+  const { run } = haCluster([100]);
   const inError = JSON.stringify({
     master_node: 'PMX1',
     node_status: { PMX1: 'online' },
     service_status: { 'vm:100': { state: 'error', node: 'PMX1', uid: 'x' } },
   });
-  stdout(`printf '${inError}' > /etc/pve/ha/manager_status`);
+  run('PMX1', `printf '${inError}' > /etc/pve/ha/manager_status`).stdout;
   const stderr = "service 'vm:100' in error state, must be disabled and fixed first\n";
 
   it.each(['set 100 --state started', 'set 100 --comment x', 'migrate 100 PMX2', 'crm-command stop 100 0'])(
     'rejects %s',
     (args) => {
-      expect(type('PMX1', `ha-manager ${args}`)).toMatchObject({ stdout: '', stderr, exit: 255 });
-      expect(stdout('ha-manager status')).toContain('service vm:100 (PMX1, error)\n');
+      expect(run('PMX1', `ha-manager ${args}`)).toMatchObject({ stdout: '', stderr, exitCode: 255 });
+      expect(run('PMX1', 'ha-manager status').stdout).toContain('service vm:100 (PMX1, error)\n');
     },
   );
 
   it('can be disabled', () => {
-    expect(type('PMX1', 'ha-manager set 100 --state disabled')).toMatchObject({ stderr: '', exit: 0 });
-    expect(stdout('ha-manager status')).toContain('service vm:100 (PMX1, clearing error flag)\n');
+    expect(run('PMX1', 'ha-manager set 100 --state disabled')).toMatchObject({ stderr: '', exitCode: 0 });
+    expect(run('PMX1', 'ha-manager status').stdout).toContain('service vm:100 (PMX1, clearing error flag)\n');
   });
 });
 
 describe('the aliases of crm-command', () => {
-  const { type } = haCluster([]);
+  const { run } = haCluster([]);
 
   it('are not listed, and cannot be abbreviated', () => {
-    expect(type('PMX1', 'ha-manager help').stdout).not.toContain('ha-manager migrate');
-    expect(type('PMX1', 'ha-manager mig 100 PMX2').stderr).toMatch(
+    expect(run('PMX1', 'ha-manager help').stdout).not.toContain('ha-manager migrate');
+    expect(run('PMX1', 'ha-manager mig 100 PMX2').stderr).toMatch(
       /^ERROR: unknown command 'ha-manager mig'\n/,
     );
-    expect(type('PMX1', 'ha-manager crm mig').stderr).toContain('400 not enough arguments\n');
+    expect(run('PMX1', 'ha-manager crm mig').stderr).toContain('400 not enough arguments\n');
   });
 });

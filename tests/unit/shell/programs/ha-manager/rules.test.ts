@@ -8,57 +8,64 @@ const NOT_IN_SCHEMA = 'property is not defined in schema and the schema does not
 
 describe('an HA rule', () => {
   it('is stored with only the given settings', () => {
-    const { type, stdout } = haCluster([100, 101]);
+    const { run } = haCluster([100, 101]);
     const typed = `${ADD} node-affinity first --resources vm:101,vm:100 --nodes PMX2,PMX1:2 --comment "near the switch"`;
-    expect(type('PMX1', typed)).toMatchObject({ text: expect.stringMatching(/^\S+ $/), exit: 0 });
-    expect(stdout(CONFIG)).toBe(
+    expect(run('PMX1', typed)).toMatchObject({ text: '', exitCode: 0 });
+    expect(run('PMX1', CONFIG).stdout).toBe(
       'node-affinity: first\n\tcomment near the switch\n\tnodes PMX1:2,PMX2\n\tresources vm:100,vm:101\n\n',
     );
-    expect(stdout(CONFIG, 'PMX3')).toBe(stdout(CONFIG));
+    expect(run('PMX3', CONFIG).stdout).toBe(run('PMX1', CONFIG).stdout);
   });
 
   it('merges repeated list options without duplicates', () => {
-    const { stdout } = haCluster([100, 101, 102]);
-    stdout(`${ADD} resource-affinity apart --resources vm:102 --resources vm:101,vm:102 --affinity negative`);
-    expect(stdout(CONFIG)).toContain('\tresources vm:101,vm:102\n');
+    const { run } = haCluster([100, 101, 102]);
+    run(
+      'PMX1',
+      `${ADD} resource-affinity apart --resources vm:102 --resources vm:101,vm:102 --affinity negative`,
+    ).stdout;
+    expect(run('PMX1', CONFIG).stdout).toContain('\tresources vm:101,vm:102\n');
   });
 
   it('changes the given settings and drops those named in --delete', () => {
-    const { stdout } = haCluster([100]);
-    stdout(`${ADD} node-affinity first --resources vm:100 --nodes PMX1 --comment old --strict`);
+    const { run } = haCluster([100]);
+    run('PMX1', `${ADD} node-affinity first --resources vm:100 --nodes PMX1 --comment old --strict`).stdout;
     expect(
-      stdout(`ha-manager rules set node-affinity first --nodes PMX2:5 --delete comment,strict --disable`),
+      run('PMX1', `ha-manager rules set node-affinity first --nodes PMX2:5 --delete comment,strict --disable`)
+        .stdout,
     ).toBe('');
-    expect(stdout(CONFIG)).toBe('node-affinity: first\n\tdisable\n\tnodes PMX2:5\n\tresources vm:100\n\n');
+    expect(run('PMX1', CONFIG).stdout).toBe(
+      'node-affinity: first\n\tdisable\n\tnodes PMX2:5\n\tresources vm:100\n\n',
+    );
   });
 
   it('is removed silently, even if it does not exist', () => {
-    const { type, stdout } = haCluster([100]);
-    stdout(`${ADD} node-affinity first --resources vm:100 --nodes PMX1`);
-    expect(type('PMX1', 'ha-manager rules remove other')).toMatchObject({ stderr: '', exit: 0 });
-    expect(stdout('ha-manager rules list')).toContain('first');
-    stdout('ha-manager rules remove first');
-    expect(stdout('ha-manager rules list')).toBe('');
+    const { run } = haCluster([100]);
+    run('PMX1', `${ADD} node-affinity first --resources vm:100 --nodes PMX1`).stdout;
+    expect(run('PMX1', 'ha-manager rules remove other')).toMatchObject({ stderr: '', exitCode: 0 });
+    expect(run('PMX1', 'ha-manager rules list').stdout).toContain('first');
+    run('PMX1', 'ha-manager rules remove first').stdout;
+    expect(run('PMX1', 'ha-manager rules list').stdout).toBe('');
   });
 
   it('moves its guest to the preferred node', () => {
-    const { stdout, wait } = haCluster([100]);
-    wait(SETTLED_MS);
-    stdout(`${ADD} node-affinity there --resources vm:100 --nodes PMX3`);
-    wait(SETTLED_MS);
-    expect(stdout('ha-manager status')).toContain('service vm:100 (PMX3, started)\n');
+    const { run, advance } = haCluster([100]);
+    advance(SETTLED_MS);
+    run('PMX1', `${ADD} node-affinity there --resources vm:100 --nodes PMX3`).stdout;
+    advance(SETTLED_MS);
+    expect(run('PMX1', 'ha-manager status').stdout).toContain('service vm:100 (PMX3, started)\n');
   });
 });
 
 describe('rules config', () => {
   it('shows which rules are ignored and which are disabled', () => {
-    const { stdout } = haCluster([100, 101]);
+    const { run } = haCluster([100, 101]);
     const cfg =
       'resource-affinity: apart\n\taffinity negative\n\tresources vm:100,vm:101\n\n' +
       'resource-affinity: together\n\taffinity positive\n\tresources vm:100,vm:101\n\n' +
       'node-affinity: idle\n\tdisable\n\tcomment later\n\tnodes PMX1\n\tresources vm:100\n\n';
-    stdout(`printf '${cfg.replaceAll('\n', '\\n').replaceAll('\t', '\\t')}' > /etc/pve/ha/rules.cfg`);
-    expect(stdout('ha-manager rules config | cat')).toBe(`\
+    run('PMX1', `printf '${cfg.replaceAll('\n', '\\n').replaceAll('\t', '\\t')}' > /etc/pve/ha/rules.cfg`)
+      .stdout;
+    expect(run('PMX1', 'ha-manager rules config | cat').stdout).toBe(`\
 ┌─────────┬─────────────────────┬──────────┬───────────────────┬───────────────┬─────────┐
 │ enabled │ state               │ rule     │ type              │ resources     │ comment │
 ╞═════════╪═════════════════════╪══════════╪═══════════════════╪═══════════════╪═════════╡
@@ -69,24 +76,31 @@ describe('rules config', () => {
 │ 1       │ ignored (conflicts) │ together │ resource-affinity │ vm:100,vm:101 │         │
 └─────────┴─────────────────────┴──────────┴───────────────────┴───────────────┴─────────┘
 `);
-    expect(stdout('ha-manager rules list --noborder --type resource-affinity')).toBe(
+    expect(run('PMX1', 'ha-manager rules list --noborder --type resource-affinity').stdout).toBe(
       'rule\napart\ntogether\n',
     );
-    expect(stdout('ha-manager rules list --noheader --noborder --resource vm:101')).toBe('apart\ntogether\n');
+    expect(run('PMX1', 'ha-manager rules list --noheader --noborder --resource vm:101').stdout).toBe(
+      'apart\ntogether\n',
+    );
   });
 
   it('is truncated to the terminal width, but not in a pipe', () => {
-    const { stdout, world } = haCluster([100]);
-    stdout(`${ADD} node-affinity first --resources vm:100 --nodes PMX1 --comment "${'long '.repeat(20)}"`);
+    const { run, world } = haCluster([100]);
+    run(
+      'PMX1',
+      `${ADD} node-affinity first --resources vm:100 --nodes PMX1 --comment "${'long '.repeat(20)}"`,
+    ).stdout;
     const widths = (text: string) => text.split('\n').map((line) => [...line].length);
-    expect(Math.max(...widths(stdout('ha-manager rules config')))).toBe(world.shell.sessions.PMX1?.columns);
-    expect(Math.max(...widths(stdout('ha-manager rules config | cat')))).toBeGreaterThan(120);
+    expect(Math.max(...widths(run('PMX1', 'ha-manager rules config').stdout))).toBe(
+      world.shell.sessions.PMX1?.columns,
+    );
+    expect(Math.max(...widths(run('PMX1', 'ha-manager rules config | cat').stdout))).toBeGreaterThan(120);
   });
 });
 
 describe('a rule is refused', () => {
-  const { type, stdout, lose } = haCluster([100, 101, 102]);
-  stdout(`${ADD} resource-affinity apart --resources vm:100,vm:101 --affinity negative`);
+  const { run, lose } = haCluster([100, 101, 102]);
+  run('PMX1', `${ADD} resource-affinity apart --resources vm:100,vm:101 --affinity negative`).stdout;
 
   const refusals: readonly [string, string][] = [
     [
@@ -151,22 +165,22 @@ describe('a rule is refused', () => {
   ];
 
   it.each(refusals)('%s', (line, stderr) => {
-    const before = stdout(CONFIG);
-    expect(type('PMX1', line)).toMatchObject({ stderr, exit: 255 });
-    expect(stdout(CONFIG)).toBe(before);
+    const before = run('PMX1', CONFIG).stdout;
+    expect(run('PMX1', line)).toMatchObject({ stderr, exitCode: 255 });
+    expect(run('PMX1', CONFIG).stdout).toBe(before);
   });
 
   it('without quorum, with an error that names the operation', () => {
     lose('PMX2', 0);
     lose('PMX3', 10_000);
     const lock = "cfs-lock 'domain-ha' error: no quorum!\n";
-    expect(type('PMX1', `${ADD} node-affinity far --resources vm:100 --nodes PMX1`).stderr).toBe(
+    expect(run('PMX1', `${ADD} node-affinity far --resources vm:100 --nodes PMX1`).stderr).toBe(
       'cluster not ready - no quorum?\n',
     );
-    expect(type('PMX1', 'ha-manager rules set resource-affinity apart --disable').stderr).toBe(
+    expect(run('PMX1', 'ha-manager rules set resource-affinity apart --disable').stderr).toBe(
       `update HA rules failed: ${lock}`,
     );
-    expect(type('PMX1', 'ha-manager rules remove apart').stderr).toBe(`delete ha rule failed: ${lock}`);
-    expect(stdout('ha-manager rules list')).toContain('apart');
+    expect(run('PMX1', 'ha-manager rules remove apart').stderr).toBe(`delete ha rule failed: ${lock}`);
+    expect(run('PMX1', 'ha-manager rules list').stdout).toContain('apart');
   });
 });

@@ -89,14 +89,15 @@ const USAGE = `USAGE: ha-manager <COMMAND> [ARGS] [OPTIONS]
 function withMaster(nodes: 2 | 3, home = 'pve1', release: PveRelease = '9.2') {
   const cluster = referenceCluster({ nodes, release });
   const others = ['pve2', 'pve3'].slice(0, nodes - 1);
-  for (const host of others) cluster.type(host, 'systemctl stop pve-ha-crm');
-  cluster.type(home, 'qm create 100 --name web1');
-  cluster.shown(
+  for (const host of others) cluster.run(host, 'systemctl stop pve-ha-crm');
+  cluster.run(home, 'qm create 100 --name web1');
+  cluster.run(
+    'pve1',
     "ha-manager add vm:100 --comment 'web server' --max_relocate 1 --max_restart 1 --state started",
-  );
-  cluster.wait(SETTLED_MS);
-  for (const host of others) cluster.type(host, 'systemctl start pve-ha-crm');
-  cluster.wait(SETTLED_MS);
+  ).text;
+  cluster.advance(SETTLED_MS);
+  for (const host of others) cluster.run(host, 'systemctl start pve-ha-crm');
+  cluster.advance(SETTLED_MS);
   return cluster;
 }
 
@@ -106,31 +107,33 @@ describe('samples of ha-manager', () => {
     ['8.4', 3, STATUS],
     ['9.2', 2, STATUS_9],
   ] as const)('shows the status as %s does', (release, nodes, sample) => {
-    const { shown } = withMaster(nodes, 'pve1', release);
-    expect(maskVolatileValues(shown('ha-manager status'))).toBe(maskVolatileValues(sample));
-    expect(shown('ha-manager config')).toBe(CONFIG);
+    const { run } = withMaster(nodes, 'pve1', release);
+    expect(maskVolatileValues(run('pve1', 'ha-manager status').text)).toBe(maskVolatileValues(sample));
+    expect(run('pve1', 'ha-manager config').text).toBe(CONFIG);
   });
 
   it('receives the requests that are forwarded for HA-managed guests', () => {
-    const { shown } = withMaster(3);
+    const { run } = withMaster(3);
     for (const [, line = '', answer] of FORWARDED.matchAll(/# (.*)\n(.*\n)/g))
-      expect(shown(line)).toBe(answer);
+      expect(run('pve1', line).text).toBe(answer);
   });
 
   it('lists its commands', () => {
-    expect(referenceCluster({ nodes: 2 }).shown('ha-manager help').replace(/ +$/gm, '')).toBe(USAGE);
+    expect(referenceCluster({ nodes: 2 }).run('pve1', 'ha-manager help').text.replace(/ +$/gm, '')).toBe(
+      USAGE,
+    );
   });
 });
 
 describe('samples of the journal of a failover', () => {
   it('logs the failover on the master and on the node that takes over', () => {
-    const { shown, type, fault, wait } = withMaster(3, 'pve2');
-    type('pve3', 'qm create 101; ha-manager add 101');
-    wait(SETTLED_MS);
+    const { run, fault, advance } = withMaster(3, 'pve2');
+    run('pve3', 'qm create 101; ha-manager add 101');
+    advance(SETTLED_MS);
     fault({ kind: 'power-off', host: 'pve2' });
-    wait(200_000);
-    expect(shown('journalctl -u pve-ha-crm -o cat --no-pager')).toContain(FAILOVER);
-    const lines = shown("journalctl -u pve-ha-lrm -o cat --no-pager | grep -v 'task\\|UPID'");
+    advance(200_000);
+    expect(run('pve1', 'journalctl -u pve-ha-crm -o cat --no-pager').text).toContain(FAILOVER);
+    const lines = run('pve1', "journalctl -u pve-ha-lrm -o cat --no-pager | grep -v 'task\\|UPID'").text;
     expect(lines).toContain(RECEIVING);
   });
 
@@ -143,10 +146,10 @@ describe('samples of the journal of a failover', () => {
   ] as const)(
     'logs on %s how an isolated master loses its locks before the watchdog resets it',
     (release, watchdog) => {
-      const { shown, fault, wait } = withMaster(3, 'pve1', release);
+      const { run, fault, advance } = withMaster(3, 'pve1', release);
       fault({ kind: 'unplug', host: 'pve1', nic: 'enp1s0' });
-      wait(65_000);
-      const journal = (unit: string) => shown(`journalctl -u ${unit} -o cat --no-pager`);
+      advance(65_000);
+      const journal = (unit: string) => run('pve1', `journalctl -u ${unit} -o cat --no-pager`).text;
       expect(journal('pve-ha-crm')).toContain('status change master => lost_manager_lock\n');
       expect(journal('pve-ha-lrm')).toContain('status change active => lost_agent_lock\n');
       expect(journal('watchdog-mux').replace(/PID \d+/g, 'PID N')).toContain(watchdog);

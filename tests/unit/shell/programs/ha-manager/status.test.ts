@@ -14,25 +14,25 @@ function serviceLine(text: string, sid: string): string | undefined {
 
 describe('ha-manager status', () => {
   it('lists no master or LRM before the first resource is added', () => {
-    const { stdout } = haCluster([100], []);
-    expect(stdout(STATUS)).toBe('quorum OK\nfencing standby (CRM watchdog standby)\n');
+    const { run } = haCluster([100], []);
+    expect(run('PMX1', STATUS).stdout).toBe('quorum OK\nfencing standby (CRM watchdog standby)\n');
   });
 
   it('shows a new resource as queued, then starting, then started', () => {
-    const { stdout, wait } = haCluster([100]);
+    const { run, advance } = haCluster([100]);
     const seen: string[] = [];
     for (let second = 0; second < 60; second++) {
-      const line = serviceLine(stdout(STATUS), 'vm:100') ?? '';
+      const line = serviceLine(run('PMX1', STATUS).stdout, 'vm:100') ?? '';
       if (seen.at(-1) !== line) seen.push(line);
-      wait(1000);
+      advance(1000);
     }
     expect(seen).toEqual(['queued', 'starting', 'started'].map((word) => `service vm:100 (PMX1, ${word})`));
   });
 
   it('is the same on every node', () => {
-    const { stdout, wait } = haCluster([101, 100]);
-    wait(SETTLED_MS);
-    const text = maskTimestamps(stdout(STATUS));
+    const { run, advance } = haCluster([101, 100]);
+    advance(SETTLED_MS);
+    const text = maskTimestamps(run('PMX1', STATUS).stdout);
     expect(text).toMatch(
       /^quorum OK\nmaster PMX\d \(active, TIME\)\nfencing armed \(CRM watchdog active\)\n/,
     );
@@ -42,29 +42,31 @@ describe('ha-manager status', () => {
         'lrm PMX3 (idle, watchdog standby, TIME)\n' +
         'service vm:100 (PMX1, started)\nservice vm:101 (PMX1, started)\n',
     );
-    expect(maskTimestamps(stdout(STATUS, 'PMX3'))).toBe(text);
+    expect(maskTimestamps(run('PMX3', STATUS).stdout)).toBe(text);
   });
 
   it('prints timestamps in ctime format', () => {
-    const { stdout, wait } = haCluster([100]);
-    wait(SETTLED_MS);
-    expect(stdout(STATUS)).toMatch(/lrm PMX1 \(active, watchdog active, Mon Mar {2}2 09:00:\d\d 2026\)\n/);
+    const { run, advance } = haCluster([100]);
+    advance(SETTLED_MS);
+    expect(run('PMX1', STATUS).stdout).toMatch(
+      /lrm PMX1 \(active, watchdog active, Mon Mar {2}2 09:00:\d\d 2026\)\n/,
+    );
   });
 
   it('marks a dead node by its old timestamp, and follows its guest through recovery', () => {
-    const { stdout, wait, lose } = haCluster([100]);
-    wait(SETTLED_MS);
+    const { run, advance, lose } = haCluster([100]);
+    advance(SETTLED_MS);
     lose('PMX1', 15_000);
-    expect(stdout(STATUS, 'PMX2')).toMatch(/lrm PMX1 \(active, watchdog active, /);
-    wait(25_000);
-    const old = stdout(STATUS, 'PMX2');
+    expect(run('PMX2', STATUS).stdout).toMatch(/lrm PMX1 \(active, watchdog active, /);
+    advance(25_000);
+    const old = run('PMX2', STATUS).stdout;
     expect(old).toMatch(/lrm PMX1 \(old timestamp - dead\?, watchdog standby, /);
     expect(serviceLine(old, 'vm:100')).toBe('service vm:100 (PMX1, started)');
     const seen: (string | undefined)[] = [];
     for (let step = 0; step < 240; step++) {
-      const line = serviceLine(stdout(STATUS, 'PMX2'), 'vm:100');
+      const line = serviceLine(run('PMX2', STATUS).stdout, 'vm:100');
       if (seen.at(-1) !== line) seen.push(line);
-      wait(1000);
+      advance(1000);
     }
     const [, fenced, ...rest] = seen;
     expect(fenced).toBe('service vm:100 (PMX1, fence)');
@@ -73,34 +75,36 @@ describe('ha-manager status', () => {
   });
 
   it('shows only old timestamps without quorum', () => {
-    const { stdout, wait, lose } = haCluster([100]);
-    wait(SETTLED_MS);
+    const { run, advance, lose } = haCluster([100]);
+    advance(SETTLED_MS);
     lose('PMX1', 0);
     lose('PMX3', 45_000);
-    const text = stdout(STATUS, 'PMX2');
+    const text = run('PMX2', STATUS).stdout;
     expect(text).toMatch(/^quorum No quorum on node 'PMX2'!\nmaster PMX\d \(old timestamp - dead\?, /);
     expect(text.match(/old timestamp - dead\?/g)).toHaveLength(4);
   });
 
   it('shows a guest that is missing, ignored or stopping', () => {
-    const { stdout, wait } = haCluster([100, 101, 102]);
-    wait(SETTLED_MS);
-    stdout('ha-manager set 100 --state ignored; ha-manager set 101 --state stopped');
-    stdout('rm /etc/pve/nodes/PMX1/qemu-server/102.conf');
-    const text = stdout(STATUS);
+    const { run, advance } = haCluster([100, 101, 102]);
+    advance(SETTLED_MS);
+    run('PMX1', 'ha-manager set 100 --state ignored; ha-manager set 101 --state stopped').stdout;
+    run('PMX1', 'rm /etc/pve/nodes/PMX1/qemu-server/102.conf').stdout;
+    const text = run('PMX1', STATUS).stdout;
     expect(serviceLine(text, 'vm:100')).toMatch(/, ignored\)$/);
     expect(serviceLine(text, 'vm:101')).toMatch(/, stopping\)$/);
     expect(serviceLine(text, 'vm:102')).toMatch(/, not found\)$/);
-    stdout('ha-manager set 101 --state disabled');
-    wait(SETTLED_MS * 3);
-    expect(serviceLine(stdout(STATUS), 'vm:101')).toBe('service vm:101 (PMX1, disabled)');
+    run('PMX1', 'ha-manager set 101 --state disabled').stdout;
+    advance(SETTLED_MS * 3);
+    expect(serviceLine(run('PMX1', STATUS).stdout, 'vm:101')).toBe('service vm:101 (PMX1, disabled)');
   });
 
   it('appends the full cluster state with sorted keys for --verbose', () => {
-    const { stdout, wait } = haCluster([100]);
-    wait(SETTLED_MS);
-    const [short = '', state = ''] = stdout('ha-manager status --verbose').split('full cluster state:\n');
-    expect(maskTimestamps(short)).toBe(maskTimestamps(stdout(STATUS)));
+    const { run, advance } = haCluster([100]);
+    advance(SETTLED_MS);
+    const [short = '', state = ''] = run('PMX1', 'ha-manager status --verbose').stdout.split(
+      'full cluster state:\n',
+    );
+    expect(maskTimestamps(short)).toBe(maskTimestamps(run('PMX1', STATUS).stdout));
     expect(JSON.parse(state)).toMatchObject({
       lrm_status: { PMX1: { mode: 'active', state: 'active' }, PMX2: { results: {} } },
       manager_status: { service_status: { 'vm:100': { node: 'PMX1', running: 1, state: 'started' } } },
@@ -114,46 +118,54 @@ describe('ha-manager status', () => {
 
 describe('a request to move a guest', () => {
   it('is queued without output, and then executed', () => {
-    const { type, stdout, wait } = haCluster([100]);
-    wait(SETTLED_MS);
-    expect(type('PMX1', 'ha-manager migrate vm:100 PMX3')).toMatchObject({ stdout: '', stderr: '', exit: 0 });
-    expect(stdout('cat /etc/pve/ha/crm_commands')).toBe('migrate vm:100 PMX3\n');
-    wait(12_000);
-    expect(serviceLine(stdout(STATUS), 'vm:100')).toBe('service vm:100 (PMX1, migrate)');
-    expect(stdout('cat /etc/pve/ha/crm_commands')).toBe('');
-    wait(SETTLED_MS);
-    expect(serviceLine(stdout(STATUS), 'vm:100')).toBe('service vm:100 (PMX3, started)');
-    expect(stdout('ls /etc/pve/nodes/PMX3/qemu-server')).toBe('100.conf\n');
+    const { run, advance } = haCluster([100]);
+    advance(SETTLED_MS);
+    expect(run('PMX1', 'ha-manager migrate vm:100 PMX3')).toMatchObject({
+      stdout: '',
+      stderr: '',
+      exitCode: 0,
+    });
+    expect(run('PMX1', 'cat /etc/pve/ha/crm_commands').stdout).toBe('migrate vm:100 PMX3\n');
+    advance(12_000);
+    expect(serviceLine(run('PMX1', STATUS).stdout, 'vm:100')).toBe('service vm:100 (PMX1, migrate)');
+    expect(run('PMX1', 'cat /etc/pve/ha/crm_commands').stdout).toBe('');
+    advance(SETTLED_MS);
+    expect(serviceLine(run('PMX1', STATUS).stdout, 'vm:100')).toBe('service vm:100 (PMX3, started)');
+    expect(run('PMX1', 'ls /etc/pve/nodes/PMX3/qemu-server').stdout).toBe('100.conf\n');
   });
 
   it('names the guests with positive affinity, and is refused by negative affinity', () => {
-    const { type, stdout, wait } = haCluster([100, 101, 102]);
-    stdout('ha-manager rules add resource-affinity together --resources vm:100,vm:101 --affinity positive');
-    stdout('ha-manager rules add resource-affinity apart --resources vm:100,vm:102 --affinity negative');
-    wait(SETTLED_MS * 2);
-    const conflictingNode = /service vm:102 \((PMX\d)/.exec(stdout(STATUS))?.[1];
-    const ownAt = /service vm:100 \((PMX\d)/.exec(stdout(STATUS))?.[1];
+    const { run, advance } = haCluster([100, 101, 102]);
+    run(
+      'PMX1',
+      'ha-manager rules add resource-affinity together --resources vm:100,vm:101 --affinity positive',
+    ).stdout;
+    run('PMX1', 'ha-manager rules add resource-affinity apart --resources vm:100,vm:102 --affinity negative')
+      .stdout;
+    advance(SETTLED_MS * 2);
+    const conflictingNode = /service vm:102 \((PMX\d)/.exec(run('PMX1', STATUS).stdout)?.[1];
+    const ownAt = /service vm:100 \((PMX\d)/.exec(run('PMX1', STATUS).stdout)?.[1];
     const free = ['PMX1', 'PMX2', 'PMX3'].find((node) => node !== conflictingNode && node !== ownAt);
-    expect(type('PMX1', `ha-manager relocate 100 ${conflictingNode}`)).toMatchObject({
+    expect(run('PMX1', `ha-manager relocate 100 ${conflictingNode}`)).toMatchObject({
       stderr: `cannot relocate resource 'vm:100' to node '${conflictingNode}':\n\n- resource 'vm:102' on target node '${conflictingNode}' in negative affinity with resource 'vm:100'\n`,
-      exit: 255,
+      exitCode: 255,
     });
-    expect(stdout(`ha-manager migrate 100 ${free}`)).toBe(
+    expect(run('PMX1', `ha-manager migrate 100 ${free}`).stdout).toBe(
       `also migrate resource 'vm:101' in positive affinity with resource 'vm:100' to target node '${free}'\n`,
     );
-    wait(SETTLED_MS);
-    expect(stdout(STATUS)).toContain(`service vm:101 (${free}, started)\n`);
+    advance(SETTLED_MS);
+    expect(run('PMX1', STATUS).stdout).toContain(`service vm:101 (${free}, started)\n`);
   });
 
   it("is rejected in the master's journal if the target is offline", () => {
-    const { type, stdout, wait, lose } = haCluster([100]);
-    wait(SETTLED_MS);
-    const master = /master (PMX\d)/.exec(stdout(STATUS))?.[1] ?? '';
+    const { run, advance, lose } = haCluster([100]);
+    advance(SETTLED_MS);
+    const master = /master (PMX\d)/.exec(run('PMX1', STATUS).stdout)?.[1] ?? '';
     const off = ['PMX2', 'PMX3'].find((node) => node !== master) ?? '';
     lose(off, 90_000);
-    expect(type('PMX1', `ha-manager migrate 100 ${off}`).exit).toBe(0);
-    wait(12_000);
-    expect(stdout('journalctl -u pve-ha-crm', master)).toContain(
+    expect(run('PMX1', `ha-manager migrate 100 ${off}`).exitCode).toBe(0);
+    advance(12_000);
+    expect(run(master, 'journalctl -u pve-ha-crm').stdout).toContain(
       `crm command error - node not online: migrate vm:100 ${off}`,
     );
   });

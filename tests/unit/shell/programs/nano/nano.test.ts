@@ -1,33 +1,30 @@
 import { describe, expect, it } from 'vitest';
 import { editorView } from '#shell/programs/nano/editor-view.ts';
-import { Console } from '../system/console.ts';
+import { startSimulation } from '#shell/simulation.ts';
+import { openShell } from '../../../support/shell.ts';
 import recorded from './recorded-screens.json' with { type: 'json' };
 import { renderScreen } from './terminal.ts';
 
 const OPEN = { kind: 'shell.open', session: 'editor', host: 'PMX1' } as const;
 
-class Terminal extends Console {
-  start(line: string, columns = 80, rows = 24): void {
-    this.simulation.apply({ ...OPEN, columns, rows });
-    this.simulation.apply({ kind: 'shell.line', session: 'editor', text: line });
-  }
-
-  type(data: string): void {
-    if (data !== '') this.simulation.apply({ kind: 'shell.type', session: 'editor', data });
-  }
-
-  get mode(): string | undefined {
-    return this.world.shell.sessions.editor?.mode;
-  }
-
-  screen(columns = 80, rows = 24) {
-    return renderScreen(this.shown('editor'), columns, rows);
-  }
+/** A shell with a second terminal, in which the editor runs. */
+function editorShell(start: Parameters<typeof openShell>[0] = 'pair') {
+  const shell = openShell(start);
+  return Object.assign(shell, {
+    start(line: string, columns = 80, rows = 24): void {
+      shell.simulation.apply({ ...OPEN, columns, rows });
+      shell.type('editor', line);
+    },
+    typeKeys(data: string): void {
+      if (data !== '') shell.simulation.apply({ kind: 'shell.type', session: 'editor', data });
+    },
+    rendered: (columns = 80, rows = 24) => renderScreen(shell.shown('editor'), columns, rows),
+  });
 }
 
 /** A terminal in a directory with these files. */
-function inDirectory(files: Readonly<Record<string, string>>): Terminal {
-  const on = new Terminal('pair');
+function inDirectory(files: Readonly<Record<string, string>>) {
+  const on = editorShell();
   on.run('PMX1', 'mkdir /root/d');
   for (const [name, text] of Object.entries(files)) {
     on.run('PMX1', `printf '%s' '${text}' > /root/${name}`);
@@ -40,11 +37,11 @@ describe('nano shows what the real one showed (recorded from nano 7.2)', () => {
     const on = inDirectory(recorded.files);
     on.start(`nano ${file}`, columns, rows);
     for (const [at, step] of steps.entries()) {
-      on.type(step.typed);
+      on.typeKeys(step.typed);
       const where = `after ${JSON.stringify(steps.slice(0, at + 1).map(({ typed }) => typed))}`;
-      expect(on.mode === 'prompt', where).toBe(step.hasEnded ?? false);
+      expect(on.session('editor').mode === 'prompt', where).toBe(step.hasEnded ?? false);
       if (step.hasEnded) return;
-      const screen = on.screen(columns, rows);
+      const screen = on.rendered(columns, rows);
       const message = screen.rows[rows - 3]?.trim();
       const text = screen.rows
         .slice(1, rows - 3)
@@ -58,61 +55,61 @@ describe('nano shows what the real one showed (recorded from nano 7.2)', () => {
 
 describe('nano in a cluster', () => {
   it('writes what is typed, and cat shows it', () => {
-    const on = new Terminal('pair');
+    const on = editorShell();
     on.start('editor /etc/pve/notes');
-    on.type('first\rsecond\x0f\r\x18');
-    expect(on.mode).toBe('prompt');
+    on.typeKeys('first\rsecond\x0f\r\x18');
+    expect(on.session('editor').mode).toBe('prompt');
     expect(on.run('PMX2', 'cat /etc/pve/notes').text).toBe('first\nsecond\n');
   });
 
   it('cannot write to /etc/pve without quorum, and says so', () => {
-    const on = new Terminal('pair');
+    const on = editorShell();
     on.fault({ kind: 'power-off', host: 'PMX2' });
     on.advance(30_000);
     on.start('nano /etc/pve/datacenter.cfg');
-    on.type('x\x0f\r');
-    expect(on.screen().rows[21]).toContain('[ Error writing /etc/pve/datacenter.cfg: Permission denied ]');
-    on.type('\x18n');
-    expect(on.mode).toBe('prompt');
+    on.typeKeys('x\x0f\r');
+    expect(on.rendered().rows[21]).toContain('[ Error writing /etc/pve/datacenter.cfg: Permission denied ]');
+    on.typeKeys('\x18n');
+    expect(on.session('editor').mode).toBe('prompt');
   });
 
   it('leaves the alternate screen when its host goes down', () => {
-    const on = new Terminal('pair');
+    const on = editorShell();
     on.start('nano');
     on.fault({ kind: 'power-off', host: 'PMX1' });
     on.advance(1000);
-    expect(on.mode).toBe('closed');
+    expect(on.session('editor').mode).toBe('closed');
     expect(on.shown('editor')).toMatch(/\[\?1049l\s+Quorate: PMX1 lost power or was reset\.\n$/);
   });
 
   it('continues with the earlier text after a rewind', () => {
-    const on = new Terminal('pair', 1, { keepsCheckpoints: true });
+    const on = editorShell(startSimulation('pair', 1, { keepsCheckpoints: true }));
     on.start('nano note');
-    on.type('early');
+    on.typeKeys('early');
     on.advance(60_000);
-    on.type(' late');
+    on.typeKeys(' late');
     on.simulation.rewindToTime(30_000);
-    on.type('!\x0f\r\x18');
+    on.typeKeys('!\x0f\r\x18');
     expect(on.run('PMX1', 'cat note').text).toBe('early!\n');
   });
 
   it('exposes its text and prompt to the page, also over SSH', () => {
-    const on = new Terminal('pair');
+    const on = editorShell();
     on.start('ssh PMX2');
     on.advance(2000);
-    on.simulation.apply({ kind: 'shell.line', session: 'editor', text: 'nano note' });
-    on.type('one\r\ttwo');
+    on.type('editor', 'nano note');
+    on.typeKeys('one\r\ttwo');
     expect(editorView(on.world, 'editor')).toEqual({
       host: 'PMX2',
       fileName: 'note',
       text: 'one\n\ttwo\n',
       message: 'New File',
     });
-    on.type('\x18');
+    on.typeKeys('\x18');
     expect(editorView(on.world, 'editor')?.question).toEqual({ text: 'Save modified buffer?' });
-    on.type('y');
+    on.typeKeys('y');
     expect(editorView(on.world, 'editor')?.question).toEqual({ text: 'File Name to Write:', typed: 'note' });
-    on.type('\r');
+    on.typeKeys('\r');
     expect(editorView(on.world, 'editor')).toBeUndefined();
     expect(on.run('PMX2', 'cat note').text).toBe('one\n\ttwo\n');
   });
@@ -120,22 +117,22 @@ describe('nano in a cluster', () => {
   it('renders control characters and tabs at their display width', () => {
     const on = inDirectory({ a: 'x\u0001y\tz\n' });
     on.start('nano a');
-    on.type('\x1b[F');
-    expect(on.screen()).toMatchObject({ cursor: [1, 9] });
-    expect(on.screen().rows[1]).toBe('x^Ay    z');
+    on.typeKeys('\x1b[F');
+    expect(on.rendered()).toMatchObject({ cursor: [1, 9] });
+    expect(on.rendered().rows[1]).toBe('x^Ay    z');
   });
 
   it('redraws only what has changed, and everything after a resize', () => {
     const on = inDirectory({ a: 'one\ntwo\n' });
     on.start('nano a');
-    on.type('x');
+    on.typeKeys('x');
     const from = on.world.output.length;
-    on.type('y');
+    on.typeKeys('y');
     expect(on.shown('editor', from)).toContain('xyone');
     expect(on.shown('editor', from)).not.toContain('two');
     on.simulation.apply({ kind: 'shell.resize', session: 'editor', columns: 40, rows: 12 });
-    on.type('z');
-    expect(on.screen(40, 12).rows.slice(0, 3)).toEqual([
+    on.typeKeys('z');
+    expect(on.rendered(40, 12).rows.slice(0, 3)).toEqual([
       '  GNU nano 8.4       a        Modified',
       'xyzone',
       'two',
@@ -147,7 +144,7 @@ describe('nano in a cluster', () => {
     ['nano | cat', 'Standard output is not a terminal'],
     ['echo x | nano', 'Standard input is not a terminal'],
   ])('%s is refused', (line, reason) => {
-    const on = new Terminal('pair');
+    const on = editorShell();
     expect(on.run('PMX1', line).text).toContain(reason);
   });
 });

@@ -1,5 +1,5 @@
 import { test } from 'vitest';
-import { play } from '../../damage/play.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const UNPLUGGED = '@ fault unplug PMX1 eno1\n@ advance 10s';
 const BRIDGE_UP = 'PMX1# ip -br address\n=> eno1             DOWN\n=> vmbr0            UP';
@@ -8,9 +8,7 @@ const CONTAINER =
   'PMX1# pct create 101 local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst --rootfs local:1';
 
 test('a bridge without its cable stays up for as long as a VM has a port on it', () => {
-  play(
-    'pair-qdevice',
-    `${UNPLUGGED}
+  openShell('pair-qdevice').play(`${UNPLUGGED}
     PMX1# qm create 100 --net1 virtio,bridge=vmbr0\n${BRIDGE_DOWN}\n!> tap
     PMX1# qm start 100\n${BRIDGE_UP}\n=> tap100i1         UNKNOWN
     PMX1# ip link show tap100i1\n=> master vmbr0
@@ -18,16 +16,12 @@ test('a bridge without its cable stays up for as long as a VM has a port on it',
     PMX1# ip route\n!> linkdown
     PMX1# ping -c 1 192.0.2.12\n=> 100% packet loss
     PMX2# ip -br address\n!> tap
-    PMX1# qm stop 100\n${BRIDGE_DOWN}\n!> tap`,
-  );
+    PMX1# qm stop 100\n${BRIDGE_DOWN}\n!> tap`);
 });
 
 test("a container's port keeps the bridge up too", () => {
-  play(
-    'pair-qdevice',
-    `${CONTAINER} --net0 name=eth0,bridge=vmbr0; pct start 101
-    ${UNPLUGGED}\n${BRIDGE_UP}\n=> veth101i0@if2    UP`,
-  );
+  openShell('pair-qdevice').play(`${CONTAINER} --net0 name=eth0,bridge=vmbr0; pct start 101
+    ${UNPLUGGED}\n${BRIDGE_UP}\n=> veth101i0@if2    UP`);
 });
 
 test.each([
@@ -35,5 +29,5 @@ test.each([
   'PMX1# qm create 100 --net0 virtio; qm start 100; qm status 100',
   `${CONTAINER} --net0 name=eth0,bridge=vmbr0,link_down=1; pct start 101; pct status 101`,
 ])('a guest without a port on the bridge does not: %s', (guest) => {
-  play('pair-qdevice', `${guest}\n=> status: running\n${UNPLUGGED}\n${BRIDGE_DOWN}`);
+  openShell('pair-qdevice').play(`${guest}\n=> status: running\n${UNPLUGGED}\n${BRIDGE_DOWN}`);
 });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
-function run(line: string, prepare: (on: Console) => void = () => {}) {
-  const on = new Console('empty-pair');
+function run(line: string, prepare: (on: Shell) => void = () => {}) {
+  const on = openShell('empty-pair');
   prepare(on);
   return on.run('PMX1', line);
 }
@@ -116,7 +116,7 @@ describe('ping', () => {
   });
 
   it('loses the remaining packets when a cable is pulled', () => {
-    const on = new Console('empty-pair');
+    const on = openShell('empty-pair');
     on.run('PMX1', 'ping -c6 -W1 10.10.10.12', 2500);
     on.fault({ kind: 'unplug', host: 'PMX2', nic: 'eno2' });
     on.advance(30_000);
@@ -124,9 +124,9 @@ describe('ping', () => {
   });
 
   it('prints its statistics at Ctrl-C', () => {
-    const on = new Console('empty-pair');
+    const on = openShell('empty-pair');
     expect(on.run('PMX1', 'ping 127.0.0.1', 3500).mode).toBe('busy');
-    const { text, exitCode, mode } = on.press('PMX1', 'ctrl-c');
+    const { text, exitCode, mode } = on.pressKey('PMX1', 'ctrl-c');
     expect(text).toMatch(
       /^--- 127\.0\.0\.1 ping statistics ---\n4 packets transmitted, 4 received, 0% packet loss/,
     );
@@ -175,7 +175,7 @@ describe('ping', () => {
 
 describe('ss', () => {
   it('shows the listeners of running units with their process', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     const { text } = on.run('PMX1', 'ss -tulpn');
     expect(text).toMatch(
       /^udp +UNCONN 0 +0 +10\.10\.20\.11:5406 +0\.0\.0\.0:\* +users:\(\("corosync",pid=\d+,fd=6\)\)$/m,
@@ -196,7 +196,7 @@ describe('ss', () => {
 
 describe('ip link set', () => {
   it('takes a NIC down and up, so that corosync loses and regains the link', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', 'ip link set eno2 down')).toMatchObject({ text: '', exitCode: 0 });
     on.advance(10_000);
     expect(on.run('PMX1', 'ip link show eno2').text).toMatch(/: <BROADCAST,MULTICAST> .* state DOWN /);
@@ -213,7 +213,7 @@ describe('ip link set', () => {
   });
 
   it('splits the cluster when both links are gone; a reboot brings them up', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'ip link set eno2 down; ip link set eno3 down');
     on.advance(15_000);
     expect(on.run('PMX1', 'pvecm status').exitCode).toBe(2);
@@ -223,7 +223,7 @@ describe('ip link set', () => {
   });
 
   it('cuts the connection when applied to a bridge', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'ip link set vmbr0 down');
     expect(on.run('PMX1', 'ping -c1 192.0.2.12').exitCode).not.toBe(0);
   });
@@ -233,6 +233,6 @@ describe('ip link set', () => {
     ['ip link set', 'Not enough information: "dev" argument is required.\n', 255],
     ['ip link set eno2 sideways', 'Error: either "dev" is duplicate, or "sideways" is a garbage.\n', 255],
   ])('%s', (line, text, exitCode) => {
-    expect(new Console('pair').run('PMX1', line)).toMatchObject({ text, exitCode });
+    expect(openShell('pair').run('PMX1', line)).toMatchObject({ text, exitCode });
   });
 });

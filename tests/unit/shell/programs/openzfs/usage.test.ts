@@ -1,50 +1,52 @@
 import { expect, test } from 'vitest';
-import { TestShell } from '../../small-world.ts';
+import { smallWorldShell } from '../../small-world.ts';
 
 test('a subcommand with a missing argument names it and prints its usage', () => {
-  const typist = new TestShell();
-  expect(typist.type('zpool attach tank')).toBe(
+  const shell = smallWorldShell();
+  expect(shell.type('PMX1', 'zpool attach tank').text).toBe(
     'missing <device> specification\nusage:\n' +
       '\tattach [-fsw] [-o property=value] <pool> <vdev> <new-device>\n',
   );
-  expect(typist.exitCode).toBe(2);
+  expect(shell.session('PMX1').lastExit).toBe(2);
 });
 
 test('--help exits with 0, and an unknown command prints the help and exits with 2', () => {
-  const typist = new TestShell();
-  const help = typist.type('zfs --help');
+  const shell = smallWorldShell();
+  const help = shell.type('PMX1', 'zfs --help').text;
   expect(help).toMatch(
     /^usage: zfs command args \.\.\.\nwhere 'command' is one of the following:\n\n\tversion/,
   );
-  expect(typist.exitCode).toBe(0);
-  expect(typist.type('zfs lsit')).toBe(`unrecognized command 'lsit'\n${help}`);
-  expect(typist.exitCode).toBe(2);
+  expect(shell.session('PMX1').lastExit).toBe(0);
+  expect(shell.type('PMX1', 'zfs lsit').text).toBe(`unrecognized command 'lsit'\n${help}`);
+  expect(shell.session('PMX1').lastExit).toBe(2);
 });
 
 test('the usage of zfs list includes the property table, but that of zfs destroy does not', () => {
-  const typist = new TestShell();
-  expect(typist.type('zfs list -o nosuch')).toMatch(
+  const shell = smallWorldShell();
+  expect(shell.type('PMX1', 'zfs list -o nosuch').text).toMatch(
     /^bad property list: invalid property 'nosuch'\n.*\tcompression {12}YES {6}YES {3}on \| off/s,
   );
-  expect(typist.type('zfs destroy')).toMatch(/^missing dataset argument\n.*run: zfs set\|get\n/s);
+  expect(shell.type('PMX1', 'zfs destroy').text).toMatch(/^missing dataset argument\n.*run: zfs set\|get\n/s);
 });
 
 test('aliases behave like their subcommands', () => {
-  const typist = new TestShell();
-  expect(typist.type('zfs recv')).toBe(typist.type('zfs receive'));
-  expect(typist.type('zfs snap')).toBe(typist.type('zfs snapshot'));
+  const shell = smallWorldShell();
+  expect(shell.type('PMX1', 'zfs recv').text).toBe(shell.type('PMX1', 'zfs receive').text);
+  expect(shell.type('PMX1', 'zfs snap').text).toBe(shell.type('PMX1', 'zfs snapshot').text);
 });
 
 test('invalid names get a different error from nonexistent ones', () => {
-  const typist = new TestShell();
-  expect(typist.type('zfs rollback tank')).toBe(
+  const shell = smallWorldShell();
+  expect(shell.type('PMX1', 'zfs rollback tank').text).toBe(
     "cannot open 'tank': missing '@' delimiter in snapshot name\n",
   );
-  expect(typist.type('zfs rollback tank@a')).toBe("cannot open 'tank@a': dataset does not exist\n");
-  expect(typist.type('zpool scrub tank')).toBe("cannot open 'tank': no such pool\n");
+  expect(shell.type('PMX1', 'zfs rollback tank@a').text).toBe(
+    "cannot open 'tank@a': dataset does not exist\n",
+  );
+  expect(shell.type('PMX1', 'zpool scrub tank').text).toBe("cannot open 'tank': no such pool\n");
 });
 
 test('zpool help shows the man page', () => {
-  const typist = new TestShell();
-  expect(typist.type('zpool help')).toMatch(/^ZPOOL\(8\)/);
+  const shell = smallWorldShell();
+  expect(shell.type('PMX1', 'zpool help').text).toMatch(/^ZPOOL\(8\)/);
 });

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { nodeStatus } from '#shell/api/node-status.ts';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
 const LIMIT = '/sys/module/zfs/parameters/zfs_arc_max';
 const MIB = 2 ** 20;
 
 /** Creates a pool on PMX1 and writes `files` (name to size in MiB) to it. */
-function withFiles(files: Readonly<Record<string, number>>, scenario = 'pair'): Console {
-  const on = new Console(scenario);
+function withFiles(files: Readonly<Record<string, number>>, scenario = 'pair'): Shell {
+  const on = openShell(scenario);
   on.run('PMX1', 'zpool create tank mirror nvme-A nvme-B');
   for (const [name, mib] of Object.entries(files)) {
     on.run('PMX1', `dd if=/dev/urandom of=/tank/${name} bs=1M count=${mib}`);
@@ -15,18 +15,18 @@ function withFiles(files: Readonly<Record<string, number>>, scenario = 'pair'): 
   return on;
 }
 
-function restart(on: Console): void {
+function restart(on: Shell): void {
   on.run('PMX1', 'reboot');
   on.advance(200_000);
   on.open('PMX1');
 }
 
 /** MiB in use, as `free` counts them. */
-function usedMib(on: Console): number {
+function usedMib(on: Shell): number {
   return Number(on.run('PMX1', "free -m | awk '/^Mem/ { print $3 }'").text);
 }
 
-function arc(on: Console, name: string): number {
+function arc(on: Shell, name: string): number {
   return Number(on.run('PMX1', `awk '$1 == "${name}" { print $3 }' /proc/spl/kstat/zfs/arcstats`).text);
 }
 
@@ -70,7 +70,7 @@ describe('the ZFS ARC', () => {
   });
 
   it('applies the settings in /etc/modprobe.d at the next boot', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     const before = arc(on, 'c_max');
     on.run('PMX1', `echo "options zfs zfs_arc_max=${300 * MIB}" > /etc/modprobe.d/zfs.conf`);
     expect(arc(on, 'c_max')).toBe(before);
@@ -83,14 +83,14 @@ describe('the ZFS ARC', () => {
     ['pair-7.3', 'half of it', (total: number) => total / 2],
     ['pair', 'all but 1 GiB', (total: number) => total - 2 ** 30],
   ])('has a default limit relative to memory on %s: %s', (scenario, _, most) => {
-    const on = new Console(scenario);
+    const on = openShell(scenario);
     on.run('PMX1', 'rm -f /etc/modprobe.d/zfs.conf');
     restart(on);
     expect(arc(on, 'c_max')).toBe(Math.floor(most(arc(on, 'memory_all_bytes'))));
   });
 
   it('shrinks when guests need memory', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', `echo ${13 * 1024 * MIB} > ${LIMIT}`);
     on.run('PMX1', 'zpool create tank mirror nvme-A nvme-B');
     on.run('PMX1', 'dd if=/dev/urandom of=/tank/film bs=1M count=12000');
@@ -133,7 +133,7 @@ describe('the ZFS ARC', () => {
   });
 
   it('does not exist without ZFS', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('zeuge', 'cat /proc/spl/kstat/zfs/arcstats').exitCode).toBe(1);
     expect(on.run('zeuge', 'arc_summary').exitCode).not.toBe(0);
   });
@@ -141,7 +141,7 @@ describe('the ZFS ARC', () => {
 
 describe('processors', () => {
   it('have the same count in every program', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     const count = on.run('PMX1', 'nproc').text;
     expect(on.run('PMX1', 'grep -c ^processor /proc/cpuinfo').text).toBe(count);
     expect(on.run('PMX1', "lscpu | awk '/^CPU\\(s\\):/ { print $2 }'").text).toBe(count);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
 /** Returns the main PID of a systemd unit. */
-function mainPid(on: Console, host: string, unit: string): string {
+function mainPid(on: Shell, host: string, unit: string): string {
   return on.run(host, `systemctl show -p MainPID --value ${unit}`).text.trim();
 }
 
@@ -13,7 +13,7 @@ function cpuTimeMs(text: string): number {
 
 describe('the resource usage of a service', () => {
   it('grows with the time it runs', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     const before = cpuTimeMs(on.run('PMX1', 'systemctl status corosync').text);
     on.advance(600_000);
     const after = cpuTimeMs(on.run('PMX1', 'systemctl status corosync').text);
@@ -22,7 +22,7 @@ describe('the resource usage of a service', () => {
   });
 
   it('grows with membership changes for corosync, and with writes and stored data for pmxcfs', () => {
-    const [idle, busy] = [new Console('trio'), new Console('trio')];
+    const [idle, busy] = [openShell('trio'), openShell('trio')];
     for (let round = 0; round < 4; round++) {
       busy.fault({ kind: 'unplug', host: 'PMX3', nic: 'eno2' });
       busy.fault({ kind: 'unplug', host: 'PMX3', nic: 'eno3' });
@@ -33,7 +33,7 @@ describe('the resource usage of a service', () => {
     }
     busy.run('PMX1', 'for i in $(seq 1 50); do seq 1 2000 > /etc/pve/file$i; done');
     idle.advance(busy.simulation.nowMs - idle.simulation.nowMs);
-    const use = (on: Console, unit: string, property: string) =>
+    const use = (on: Shell, unit: string, property: string) =>
       Number(on.run('PMX1', `systemctl show -p ${property} --value ${unit}`).text);
     for (const unit of ['corosync', 'pve-cluster']) {
       expect(use(busy, unit, 'CPUUsageNSec')).toBeGreaterThan(use(idle, unit, 'CPUUsageNSec'));
@@ -42,7 +42,7 @@ describe('the resource usage of a service', () => {
   });
 
   it('is reset by a restart, and is unset while the unit is stopped', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.advance(3_600_000);
     const before = cpuTimeMs(on.run('PMX1', 'systemctl status pvestatd').text);
     on.run('PMX1', 'systemctl restart pvestatd');
@@ -53,7 +53,7 @@ describe('the resource usage of a service', () => {
 });
 
 describe('ps', () => {
-  const on = new Console('pair');
+  const on = openShell('pair');
 
   it('shows services under the PIDs that systemctl reports', () => {
     const pid = mainPid(on, 'PMX1', 'corosync');
@@ -110,7 +110,7 @@ describe('ps', () => {
 
 describe('pkill', () => {
   it('-9 kills corosync, and the cluster notices', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX2', 'pkill -9 corosync').exitCode).toBe(0);
     on.advance(10_000);
     expect(on.run('PMX2', 'systemctl is-failed corosync').text).toBe('failed\n');
@@ -123,13 +123,13 @@ describe('pkill', () => {
     ['pgrep a b', 2, "pgrep: only one pattern can be provided\nTry 'pgrep --help' for more information.\n"],
     ['pgrep -Q x', 2, "pgrep: invalid option -- 'Q'\nTry 'pgrep --help' for more information.\n"],
   ])('%s', (line, exitCode, text) => {
-    expect(new Console('pair').run('PMX1', line)).toMatchObject({ exitCode, text });
+    expect(openShell('pair').run('PMX1', line)).toMatchObject({ exitCode, text });
   });
 });
 
 describe('free', () => {
   it('has consistent totals, and reflects the memory used by services', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     const numbers = () => on.run('PMX1', 'free').text.split('\n')[1]?.split(/\s+/).slice(1).map(Number) ?? [];
     const [total = 0, used = 0, free = 0, , cache = 0, available = 0] = numbers();
     expect(Math.abs(total - used - free - cache)).toBeLessThanOrEqual(2);
@@ -144,7 +144,8 @@ describe('free', () => {
 
 describe('who and w', () => {
   it('show each login on the host, also the one by ssh', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
+    on.open('PMX1');
     on.advance(60_000);
     expect(on.run('PMX1', 'who').text).toMatch(/^root {5}pts\/0 {8}2026-03-02 09:00\n$/);
     on.run('PMX2', ['ssh PMX1', 'proxmox']);
@@ -157,7 +158,7 @@ describe('who and w', () => {
 
 describe('mount', () => {
   it('shows /etc/pve while pmxcfs runs and only then', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', 'mount -t fuse').text).toMatch(/^\/dev\/fuse on \/etc\/pve type fuse \(rw,/);
     expect(on.run('PMX1', 'umount /etc/pve')).toMatchObject({
       text: 'umount: /etc/pve: target is busy.\n',
@@ -174,12 +175,12 @@ describe('mount', () => {
     ['mount /srv', 1, "mount: /srv: can't find in /etc/fstab.\n"],
     ['umount /srv', 32, 'umount: /srv: not mounted.\n'],
   ])('%s', (line, exitCode, text) => {
-    expect(new Console('pair').run('PMX1', line)).toMatchObject({ exitCode, text });
+    expect(openShell('pair').run('PMX1', line)).toMatchObject({ exitCode, text });
   });
 });
 
 describe('bash and sh', () => {
-  const on = new Console('pair');
+  const on = openShell('pair');
 
   it.each([
     ["bash -c 'echo $0 $1' name one", 'name one\n', 0],
@@ -205,11 +206,11 @@ describe('getent', () => {
     ['getent hosts nobody', '', 2],
     ['getent passwd www-data', 'www-data:x:33:33:www-data:/var/www:/usr/sbin/nologin\n', 0],
   ])('%s', (line, text, exitCode) => {
-    expect(new Console('pair').run('PMX1', line)).toMatchObject({ text, exitCode });
+    expect(openShell('pair').run('PMX1', line)).toMatchObject({ text, exitCode });
   });
 
   it('finds another node by the name server, and not without its network', () => {
-    const on = new Console('empty-pair');
+    const on = openShell('empty-pair');
     expect(on.run('PMX1', 'getent hosts PMX2').text).toBe('192.0.2.12      PMX2\n');
     on.fault({ kind: 'unplug', host: 'PMX1', nic: 'eno1' });
     expect(on.run('PMX1', 'getent hosts PMX2').exitCode).toBe(2);

@@ -1,5 +1,5 @@
 import { test } from 'vitest';
-import { play } from '../../damage/play.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const OVERRIDE = 'PMX1# corosync-cmapctl -s quorum.device.votes u32 0; pvecm expected 1';
 const LOCKS = 'PMX1# ls /etc/pve/priv/lock';
@@ -16,8 +16,7 @@ const FAILED_REMOVAL = `${OVERRIDE}
   ${TIMEOUT}`;
 
 test('a removal that costs the quorum leaves its lock', () => {
-  play(
-    'pair-qdevice',
+  openShell('pair-qdevice').play(
     REMOVED_AFTER_OVERRIDE,
     `PMX1# pvecm status\n=> Quorate:          No\n=> Expected votes:   2
     ${LOCKS}\n=> file-corosync_conf
@@ -26,17 +25,13 @@ test('a removal that costs the quorum leaves its lock', () => {
 });
 
 test('a removal that keeps the quorum releases its lock', () => {
-  play(
-    'pair-qdevice',
-    `@ fault power-off PMX2\n@ advance 2m\nPMX1# pvecm delnode PMX2
+  openShell('pair-qdevice').play(`@ fault power-off PMX2\n@ advance 2m\nPMX1# pvecm delnode PMX2
     ${LOCKS}\n!> file-corosync_conf
-    PMX1# pvecm qdevice remove\n!> trying\n=> Removed Qdevice.`,
-  );
+    PMX1# pvecm qdevice remove\n!> trying\n=> Removed Qdevice.`);
 });
 
 test('the lock blocks the next change for two minutes', () => {
-  play(
-    'pair-qdevice',
+  openShell('pair-qdevice').play(
     REMOVED_AFTER_OVERRIDE,
     `@ advance 105s\n${FAILED_REMOVAL}
     @ advance 10s
@@ -47,8 +42,7 @@ test('the lock blocks the next change for two minutes', () => {
 });
 
 test('the failed removal changes nothing, which the status hides until the next reboot', () => {
-  play(
-    'pair-qdevice',
+  openShell('pair-qdevice').play(
     REMOVED_AFTER_OVERRIDE,
     `${FAILED_REMOVAL}
     PMX1# pvecm status\n=> Quorate:          Yes\n=> Expected votes:   1\n!> Qdevice
@@ -59,12 +53,11 @@ test('the failed removal changes nothing, which the status hides until the next 
 });
 
 test('the lock also blocks the removal of a second dead node', () => {
-  play(
+  openShell(
     '4-nodes',
-    `@ fault power-off PMX2\n@ fault power-off PMX3\n@ fault power-off PMX4\n@ advance 2m
+  ).play(`@ fault power-off PMX2\n@ fault power-off PMX3\n@ fault power-off PMX4\n@ advance 2m
     PMX1# pvecm expected 1; pvecm delnode PMX2
     PMX1# pvecm expected 1; pvecm delnode PMX3\n${TIMEOUT}\n!> Killing
     @ advance 2m
-    PMX1# pvecm delnode PMX3\n=> Killing node 3`,
-  );
+    PMX1# pvecm delnode PMX3\n=> Killing node 3`);
 });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { pvecm } from '#shell/programs/pvecm/pvecm.ts';
 import type { ShellContext } from '#shell/types.ts';
-import { terminalOf } from '../pvecm-terminal.ts';
+import { openShell } from '../../../support/shell.ts';
 
 describe('completion of pvecm', () => {
-  const { world } = terminalOf('pair');
+  const { world } = openShell('pair');
   const ctx: Pick<ShellContext, 'world'> = { world };
 
   function complete(...words: readonly string[]): string[] {

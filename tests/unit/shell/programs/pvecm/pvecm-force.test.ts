@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const ODD = 'Clusters with an odd node count are not officially supported!\n';
 
 describe('pvecm --force', () => {
   it('lifts the refusal of a QDevice for three nodes without a word', () => {
-    const on = new Console('trio');
+    const on = openShell('trio');
     expect(on.run('PMX1', 'pvecm qdevice setup 192.0.2.20 >/dev/null')).toMatchObject({
       text: ODD,
       exitCode: 255,
@@ -16,7 +16,7 @@ describe('pvecm --force', () => {
   });
 
   it('overwrites the entry of a node, but only with its id and votes', () => {
-    const on = new Console('trio');
+    const on = openShell('trio');
     const conf = () => on.run('PMX1', 'cat /etc/pve/corosync.conf').text;
     const [, first, second] = /name: PMX3[^}]*ring0_addr: (\S+)\s+ring1_addr: (\S+)/.exec(conf()) ?? [];
     const add = (words: string) =>

@@ -1,13 +1,13 @@
 /** Tests a power loss while pvecm runs: its error messages, and that nothing changes on a host that is off. */
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
 const JOIN = ['pvecm add 192.0.2.11 --link0 10.10.10.12 --link1 10.10.20.12', 'proxmox'];
 /** Setting up the certificates takes 2.8 s on the witness, then 0.5 s per node. */
 const SETUP = ['pvecm qdevice setup 192.0.2.20', 'yes', 'proxmox'];
 
-function withPackages(): Console {
-  const on = new Console('pair');
+function withPackages(): Shell {
+  const on = openShell('pair');
   on.run('zeuge', 'apt install -y corosync-qnetd');
   for (const host of ['PMX1', 'PMX2']) on.run(host, 'apt install -y corosync-qdevice');
   return on;
@@ -15,7 +15,7 @@ function withPackages(): Console {
 
 describe('pvecm add', () => {
   it('cannot connect any more when the member lost power after the login', () => {
-    const on = new Console('empty-pair');
+    const on = openShell('empty-pair');
     on.run('PMX1', 'pvecm create demo --link0 10.10.10.11 --link1 10.10.20.11');
     on.run('PMX2', JOIN);
     on.run('PMX2', 'yes', 200);
@@ -55,7 +55,7 @@ describe('pvecm qdevice setup', () => {
 
 describe('pvecm qdevice remove', () => {
   it('leaves the daemon enabled on an unreachable node', () => {
-    const on = new Console('pair-qdevice');
+    const on = openShell('pair-qdevice');
     on.run('PMX1', 'pvecm qdevice remove', 100);
     on.fault({ kind: 'power-off', host: 'PMX2' });
     on.advance(20_000);

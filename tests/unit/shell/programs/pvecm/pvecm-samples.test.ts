@@ -228,50 +228,52 @@ function withoutAnswers(sample: string): string {
 
 describe('samples of pvecm', () => {
   it.each(['7.3', '9.2'] as const)('creates a cluster and adds a node on %s', (release) => {
-    const { shown, type } = referenceCluster({ nodes: 2, isApart: true, release });
-    expect(shown('pvecm create demo')).toBe(CREATE);
-    const { text } = type('pve2', 'pvecm add 192.168.1.11', 'proxmox', 'yes');
+    const { run } = referenceCluster({ nodes: 2, isApart: true, release });
+    expect(run('pve1', 'pvecm create demo').text).toBe(CREATE);
+    const { textWithPrompts: text } = run('pve2', ['pvecm add 192.168.1.11', 'proxmox', 'yes']);
     const merged = release === '7.3' ? 'SSH keys and known hosts' : 'SSH keys';
     const sample = withoutAnswers(ADD).replace('SSH keys', merged);
     expect(maskVolatileValues(text)).toBe(`${maskVolatileValues(sample)}root@pve2:~# `);
-    if (release === '7.3') expect(shown('cat /etc/pve/corosync.conf')).toBe(CONFIG);
+    if (release === '7.3') expect(run('pve1', 'cat /etc/pve/corosync.conf').text).toBe(CONFIG);
   });
 
   it('refuses a node that is not empty', () => {
-    const { type } = referenceCluster({ nodes: 2, isApart: true });
-    type('pve2', 'pvecm create other; qm create 100');
-    expect(type('pve2', 'pvecm add 192.168.1.11', 'proxmox').stderr).toBe(JOIN_CHECKS);
+    const { run } = referenceCluster({ nodes: 2, isApart: true });
+    run('pve2', 'pvecm create other; qm create 100');
+    expect(run('pve2', ['pvecm add 192.168.1.11', 'proxmox']).stderr).toBe(JOIN_CHECKS);
   });
 
   it('shows the status of two nodes, and of the one that is left', () => {
-    const { shown, fault, wait } = referenceCluster({ nodes: 2 });
-    expect(shown('pvecm status')).toBe(STATUS);
+    const { run, fault, advance } = referenceCluster({ nodes: 2 });
+    expect(run('pve1', 'pvecm status').text).toBe(STATUS);
     fault({ kind: 'power-off', host: 'pve2' });
-    wait(60_000);
-    expect(maskVolatileValues(shown('pvecm status'))).toBe(maskVolatileValues(STATUS_ALONE));
+    advance(60_000);
+    expect(maskVolatileValues(run('pve1', 'pvecm status').text)).toBe(maskVolatileValues(STATUS_ALONE));
   });
 
   it('shows the status with a QDevice, after the steps that set it up', () => {
-    const { shown, type } = referenceCluster({ nodes: 2 });
-    const { stdout } = type('pve1', 'pvecm qdevice setup 192.168.1.20', 'yes', 'proxmox');
+    const { run } = referenceCluster({ nodes: 2 });
+    const { stdout } = run('pve1', ['pvecm qdevice setup 192.168.1.20', 'yes', 'proxmox']);
     const steps = [...stdout.matchAll(/^\nINFO: (.*)$/gm)].map(([, step]) => step);
     expect(steps).toEqual(QDEVICE_STEPS);
     expect(stdout).toMatch(/\nReloading corosync\.conf\.\.\.\nDone\n$/);
-    expect(maskVolatileValues(shown('pvecm status'))).toBe(maskVolatileValues(STATUS_WITH_QDEVICE));
-    expect(shown('pvecm qdevice remove')).toMatch(/\nRemoved Qdevice\.\n$/);
+    expect(maskVolatileValues(run('pve1', 'pvecm status').text)).toBe(
+      maskVolatileValues(STATUS_WITH_QDEVICE),
+    );
+    expect(run('pve1', 'pvecm qdevice remove').text).toMatch(/\nRemoved Qdevice\.\n$/);
   });
 
   it('shows the links of a node', () => {
-    expect(referenceCluster({ nodes: 2 }).shown('corosync-cfgtool -s')).toBe(LINKS);
+    expect(referenceCluster({ nodes: 2 }).run('pve1', 'corosync-cfgtool -s').text).toBe(LINKS);
   });
 
   it('lists nodes and removes one', () => {
-    const { shown } = referenceCluster({ nodes: 3 });
-    expect(shown('pvecm nodes')).toBe(NODES);
-    expect(shown('pvecm delnode pve3')).toBe('Killing node 3\n');
+    const { run } = referenceCluster({ nodes: 3 });
+    expect(run('pve1', 'pvecm nodes').text).toBe(NODES);
+    expect(run('pve1', 'pvecm delnode pve3').text).toBe('Killing node 3\n');
   });
 
   it('lists its commands', () => {
-    expect(referenceCluster({ nodes: 2 }).shown('pvecm help').replace(/ +$/gm, '')).toBe(USAGE);
+    expect(referenceCluster({ nodes: 2 }).run('pve1', 'pvecm help').text.replace(/ +$/gm, '')).toBe(USAGE);
   });
 });

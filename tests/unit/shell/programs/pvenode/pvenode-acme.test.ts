@@ -3,11 +3,11 @@
  * authentication realms.
  */
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 describe('pvenode acme', () => {
   it('registers an account, shows it on all nodes, and deactivates it', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     const { text } = lab.run('PMX1', ['pvenode acme account register default me@example.org', '0', 'y']);
     expect(text).toContain("1) Let's Encrypt V2 Staging (https://acme-staging-v02.");
     expect(text).toMatch(/Registration successful, account URL: 'https:\/\/\S+\/acct\/\d+'\nTask OK\n$/);
@@ -21,7 +21,7 @@ describe('pvenode acme', () => {
   });
 
   it('requires a domain, an account, accepted terms and internet access', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     expect(lab.run('PMX1', 'pvenode acme cert order').text).toBe(
       '400 ACME domain list in node configuration is missing!\n',
     );
@@ -42,7 +42,7 @@ describe('pvenode acme', () => {
   });
 
   it('stores plugins with their settings', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     const outputOf = (line: string) => lab.run('PMX1', line).text;
     outputOf('echo CF_Token=x > /root/cf; pvenode acme plugin add dns cf --api cf --data /root/cf');
     expect(outputOf('cat /etc/pve/priv/acme/plugins.cfg')).toContain(
@@ -58,7 +58,7 @@ describe('pvenode acme', () => {
 
 describe('pveum realm', () => {
   it('stores realms cluster-wide, and needs a directory server to sync', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     const outputOf = (line: string, host = 'PMX1') => lab.run(host, `pveum ${line}`).text;
     expect(outputOf('realm add corp --type ldap --server1 PMX2')).toBe(
       "add auth server failed: missing value for required option 'base_dn'\n",
@@ -76,7 +76,7 @@ describe('pveum realm', () => {
   });
 
   it('authenticates users by password', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     lab.run('PMX1', 'pveum user add eva@pve');
     lab.run('PMX1', ['pveum passwd eva@pve', 'correct horse', 'correct horse']);
     expect(lab.run('PMX2', ['pveum ticket eva@pve', 'wrong']).text).toContain('authentication failure\n');

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { terminalOf } from '../pvecm-terminal.ts';
+import { openShell } from '../../../support/shell.ts';
 
 describe('pvenode cert info', () => {
-  const { type } = terminalOf('pair');
+  const { run } = openShell('pair');
   const jsonOf = (line: string, host = 'PMX1') =>
-    JSON.parse(type(host, `${line} --output-format json`).stdout);
+    JSON.parse(run(host, `${line} --output-format json`).stdout);
 
   it("shows the cluster's CA and the node's certificate, consistent with the API", () => {
     const [authority, own] = jsonOf('pvenode cert info');
@@ -19,7 +19,7 @@ describe('pvenode cert info', () => {
   });
 
   it('prints one table per certificate, with the fields in a fixed order', () => {
-    const { stdout } = type('PMX1', 'pvenode cert info | cat');
+    const { stdout } = run('PMX1', 'pvenode cert info | cat');
     const keys = [...stdout.matchAll(/^│ (\S+)/gm)].map(([, key]) => key);
     const names =
       'filename fingerprint subject issuer notbefore notafter public-key-type public-key-bits san';
@@ -29,8 +29,8 @@ describe('pvenode cert info', () => {
 
 describe('pvenode acme account list', () => {
   it('prints nothing when no account is registered', () => {
-    expect(terminalOf('pair').type('PMX1', 'pvenode acme account list')).toMatchObject({
-      exit: 0,
+    expect(openShell('pair').run('PMX1', 'pvenode acme account list')).toMatchObject({
+      exitCode: 0,
       stdout: '',
     });
   });

@@ -1,10 +1,10 @@
 import { describe, it } from 'vitest';
-import { play, REPLICATED_VM } from '../../damage/play.ts';
+import { openShell } from '../../../support/shell.ts';
+import { REPLICATED_VM } from '../../damage/scripts.ts';
 
 describe.each(['text', 'json', 'json-pretty', 'yaml'])('pvesh get as %s', (format) => {
   it('shows the settings of replication jobs', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       REPLICATED_VM,
       `PMX1# pvesh set /cluster/replication/100-0 --comment nightly
       PMX2# pvesh get /cluster/replication --output-format ${format}
@@ -17,8 +17,7 @@ describe.each(['text', 'json', 'json-pretty', 'yaml'])('pvesh get as %s', (forma
   });
 
   it('shows the comments of pools', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       `PMX1# pveum pool add shop --comment Webshop; pvesh get /pools --output-format ${format}\n=> Webshop`,
     );
   });

@@ -1,9 +1,9 @@
 /** Tests reading node and cluster settings with `pvesh get`. */
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 describe('the API for settings', () => {
-  const lab = new Console('pair');
+  const lab = openShell('pair');
   const outputOf = (line: string) => lab.run('PMX1', line).text;
   const apiGet = (path: string) => JSON.parse(outputOf(`pvesh get ${path} --output-format json`));
 

@@ -3,8 +3,8 @@ import { findPath } from '#shell/api/find-path.ts';
 import { endpointOf, runApiGet } from '#shell/api/get.ts';
 import { apiPaths } from '#shell/api/path-table.ts';
 import { type ApiValue, isObject } from '#shell/api/schema.ts';
+import { openShell } from '../../../support/shell.ts';
 import { haCluster, SETTLED_MS } from '../ha-manager/ha-cluster.ts';
-import { terminalOf } from '../pvecm-terminal.ts';
 import { referenceCluster } from '../reference-cluster.ts';
 
 const VERSION = `┌─────────┬──────────┐
@@ -40,14 +40,14 @@ function normalise(table: string): string {
 const json = (text: string): ApiValue => JSON.parse(text);
 
 describe('pvesh get', () => {
-  const cluster = terminalOf('pair');
-  const stdout = (line: string) => cluster.type('PMX1', line).stdout;
+  const cluster = openShell('pair');
+  const stdout = (line: string) => cluster.run('PMX1', line).stdout;
 
   it('prints objects and lists as the real pvesh does', () => {
-    const { shown } = referenceCluster({ nodes: 2, release: '7.3' });
-    expect(shown('pvesh get /version')).toBe(VERSION);
-    expect(shown('pvesh get /version --output-format json')).toBe(VERSION_JSON);
-    expect(normalise(shown('pvesh get /nodes | cat'))).toBe(normalise(NODES));
+    const { run } = referenceCluster({ nodes: 2, release: '7.3' });
+    expect(run('pve1', 'pvesh get /version').text).toBe(VERSION);
+    expect(run('pve1', 'pvesh get /version --output-format json').text).toBe(VERSION_JSON);
+    expect(normalise(run('pve1', 'pvesh get /nodes | cat').text)).toBe(normalise(NODES));
   });
 
   it('returns the same data in both JSON formats, whatever slashes surround the path', () => {
@@ -67,14 +67,14 @@ describe('pvesh get', () => {
   });
 
   it('proxies a request for another node over SSH', () => {
-    cluster.type('PMX2', 'qm create 100 --name far');
+    cluster.run('PMX2', 'qm create 100 --name far');
     expect(stdout('pvesh get /nodes/PMX1/qemu --output-format json')).toBe('[]\n');
     expect(json(stdout('pvesh get /nodes/PMX2/qemu --output-format json'))).toMatchObject([
       { vmid: 100, name: 'far', status: 'stopped' },
     ]);
-    expect(cluster.type('PMX1', 'pvesh --noproxy get /nodes/PMX2/qemu')).toMatchObject({
+    expect(cluster.run('PMX1', 'pvesh --noproxy get /nodes/PMX2/qemu')).toMatchObject({
       stderr: 'proxy loop detected - aborting\n',
-      exit: 255,
+      exitCode: 255,
     });
     expect(stdout('pvesh get /nodes/localhost/version')).toBe(stdout('pvesh get /version'));
   });
@@ -103,8 +103,8 @@ describe('pvesh get', () => {
       "400 Parameter verification failed.\ntype: value 'guest' does not have a value in the enumeration 'vm, storage, node, sdn'\npvesh get <api_path> [OPTIONS] [FORMAT_OPTIONS]\n",
       255,
     ],
-  ])('%s is refused', (words, stderr, exit) => {
-    expect(cluster.type('PMX1', `pvesh ${words}`)).toMatchObject({ stdout: '', stderr, exit });
+  ])('%s is refused', (words, stderr, exitCode) => {
+    expect(cluster.run('PMX1', `pvesh ${words}`)).toMatchObject({ stdout: '', stderr, exitCode });
   });
 
   it('lists the children of a path and prints its usage', () => {
@@ -115,26 +115,26 @@ describe('pvesh get', () => {
 
   it('cannot query a node that is down', () => {
     cluster.fault({ kind: 'power-off', host: 'PMX2' });
-    cluster.wait(10_000);
-    const { stderr, exit } = cluster.type('PMX1', 'pvesh get /nodes/PMX2/qemu');
+    cluster.advance(10_000);
+    const { stderr, exitCode } = cluster.run('PMX1', 'pvesh get /nodes/PMX2/qemu');
     expect(stderr).toMatch(
       /^ssh: connect to host \S+ port 22: No route to host\nproxy handler failed: command '\/usr\/bin\/ssh .*' failed: exit code 255\n$/,
     );
-    expect(exit).toBe(255);
+    expect(exitCode).toBe(255);
     expect(json(stdout('pvesh get /nodes --output-format json'))).toMatchObject([
       { node: 'PMX1', status: 'online' },
       { node: 'PMX2', status: 'offline' },
     ]);
     const guests = () => json(stdout('pvesh get /cluster/resources --type vm --output-format json'));
     expect(guests()).toMatchObject([{ id: 'qemu/100', status: 'stopped' }]);
-    cluster.wait(300_000);
+    cluster.advance(300_000);
     expect(guests()).toMatchObject([{ id: 'qemu/100', status: 'unknown' }]);
   });
 });
 
 describe('the API', () => {
   const cluster = haCluster([100, 101], [101]);
-  cluster.wait(SETTLED_MS);
+  cluster.advance(SETTLED_MS);
   const [upid = ''] = Object.keys(cluster.world.os.PMX1?.files ?? {}).flatMap(
     (path) => /UPID:.*/.exec(path)?.[0] ?? [],
   );
@@ -171,36 +171,37 @@ describe('the API', () => {
   );
 
   it("reports a node's status consistently with free, df, uname and pveversion", () => {
-    const { shown } = referenceCluster({ nodes: 2 });
-    const status = json(shown('pvesh get /nodes/pve2/status --output-format json'));
+    const { run } = referenceCluster({ nodes: 2 });
+    const status = json(run('pve1', 'pvesh get /nodes/pve2/status --output-format json').text);
     expect(status).toMatchObject({
-      memory: { total: Number(/Mem: +(\d+)/.exec(shown('free -b', 'pve2'))?.[1]) },
-      rootfs: { avail: 1024 * Number(shown("df / | awk 'END { print $4 }'", 'pve2')) },
-      'current-kernel': { release: shown('uname -r', 'pve2').trim() },
-      pveversion: /^\S+/.exec(shown('pveversion', 'pve2'))?.[0],
+      memory: { total: Number(/Mem: +(\d+)/.exec(run('pve2', 'free -b').text)?.[1]) },
+      rootfs: { avail: 1024 * Number(run('pve2', "df / | awk 'END { print $4 }'").text) },
+      'current-kernel': { release: run('pve2', 'uname -r').text.trim() },
+      pveversion: /^\S+/.exec(run('pve2', 'pveversion').text)?.[0],
     });
   });
 
   it("reports the configured replication jobs, and their status on the guest's node", () => {
-    const { shown } = referenceCluster({ nodes: 2 });
-    const apiGet = (path: string) => json(shown(`pvesh get ${path} --output-format json`));
-    shown('qm create 100');
-    shown("printf 'local: 100-0\\n\\ttarget pve2\\n\\tschedule */1\\n' > /etc/pve/replication.cfg");
+    const { run } = referenceCluster({ nodes: 2 });
+    const apiGet = (path: string) => json(run('pve1', `pvesh get ${path} --output-format json`).text);
+    run('pve1', 'qm create 100');
+    run('pve1', "printf 'local: 100-0\\n\\ttarget pve2\\n\\tschedule */1\\n' > /etc/pve/replication.cfg");
     const job = { id: '100-0', guest: 100, jobnum: 0, target: 'pve2', schedule: '*/1', type: 'local' };
     expect(apiGet('/cluster/replication')).toEqual([job]);
-    expect(apiGet('/cluster/replication/100-0')).toEqual(json(shown('pvesr read 100-0')));
+    expect(apiGet('/cluster/replication/100-0')).toEqual(json(run('pve1', 'pvesr read 100-0').text));
     expect(apiGet('/nodes/pve1/replication')).toMatchObject([{ ...job, last_sync: 0, fail_count: 0 }]);
     expect(apiGet('/nodes/pve2/replication')).toEqual([]);
   });
 
   it('reports the HA state of a guest', () => {
-    const stdout = (line: string) => json(cluster.stdout(`pvesh get ${line} --output-format json`));
+    const stdout = (line: string) =>
+      json(cluster.run('PMX1', `pvesh get ${line} --output-format json`).stdout);
     expect(stdout('/nodes/PMX1/qemu/101/status/current')).toMatchObject({
       status: 'running',
       ha: { managed: 1, state: 'started' },
     });
     expect(stdout('/cluster/ha/resources')).toEqual([{ sid: 'vm:101', state: 'started', type: 'vm' }]);
-    const lines = cluster.stdout('ha-manager status').trimEnd().split('\n');
+    const lines = cluster.run('PMX1', 'ha-manager status').stdout.trimEnd().split('\n');
     const rows = stdout('/cluster/ha/status/current');
     expect(
       Array.isArray(rows) && rows.map((row: ApiValue) => isObject(row) && `${row.type} ${row.status}`),

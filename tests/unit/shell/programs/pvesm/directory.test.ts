@@ -1,5 +1,5 @@
 import { describe, it } from 'vitest';
-import { play } from '../../damage/play.ts';
+import { openShell } from '../../../support/shell.ts';
 import { VM } from '../../procedures/setup.ts';
 
 const TEMPLATE = 'debian-12-standard_12.12-1_amd64.tar.zst';
@@ -8,8 +8,7 @@ const storage = (options: string) => `${VM}
 
 describe('a directory storage on a dataset', () => {
   it('holds backups, ISO images, templates and snippets in the space of the dataset', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       storage('--content backup,iso,vztmpl,snippets --prune-backups keep-last=1'),
       `PMX1# vzdump 100 --storage files; sleep 2; vzdump 100 --storage files
       => pruned 1 backup(s)
@@ -31,8 +30,7 @@ describe('a directory storage on a dataset', () => {
   });
 
   it('is inactive without its pool when it must be a mount point', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       storage('--content backup --is_mountpoint yes'),
       `PMX1# zpool export tank; vzdump 100 --storage files; ls /tank/backup
       => unable to activate storage 'files' - directory is expected to be a mount point but is not mounted: '/tank/backup'
@@ -45,8 +43,7 @@ describe('a directory storage on a dataset', () => {
   });
 
   it('otherwise falls back to the root disk, whose files the dataset hides later', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       storage('--content backup'),
       `PMX1# qm create 101; pvesm set vmdata --disable 1; zpool export tank; pvesm status --storage files
       => active        32768000
@@ -58,8 +55,7 @@ describe('a directory storage on a dataset', () => {
   });
 
   it('keeps no partial file when the dataset is full or read-only', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       storage('--content backup,vztmpl'),
       `PMX1# zfs set quota=10M tank/backup; pveam download files ${TEMPLATE}
       => Disk quota exceeded
@@ -71,8 +67,7 @@ describe('a directory storage on a dataset', () => {
   });
 
   it('says that guest disks on it are not simulated, and refuses a relative path', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       storage(''),
       `PMX1# qm set 100 --scsi1 files:1
       => not simulated yet

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const CREATE_POOL = 'zpool create tank mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B';
 const BAD = '400 Parameter verification failed.\n';
@@ -13,7 +13,7 @@ function withoutSizes(text: string): string {
 
 describe('pvesm', () => {
   it('adds a storage cluster-wide, and each node reports the state of its own pool', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     lab.run('PMX1', CREATE_POOL);
     const add = 'pvesm add zfspool vmdata --pool tank --content images,rootdir --sparse 1 --nodes PMX1,PMX2';
     expect(lab.run('PMX1', add)).toMatchObject({ text: '', exitCode: 0 });
@@ -38,7 +38,7 @@ describe('pvesm', () => {
   });
 
   it('reports the total as used plus available space', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     lab.run('PMX1', [CREATE_POOL, 'pvesm add zfspool vmdata --pool tank']);
     const [total = 0, used = 0, available = 0] =
       /vmdata.*?(\d+) +(\d+) +(\d+)/.exec(lab.run('PMX1', 'pvesm status').text)?.slice(1).map(Number) ?? [];
@@ -54,7 +54,7 @@ describe('pvesm', () => {
   });
 
   it('allocates, lists and frees volumes', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     lab.run('PMX1', [CREATE_POOL, 'pvesm add zfspool local-zfs --pool tank']);
     expect(lab.run('PMX1', "pvesm alloc local-zfs 100 '' 32G").text).toBe(
       "successfully created 'local-zfs:vm-100-disk-0'\n",
@@ -79,20 +79,20 @@ describe('pvesm', () => {
   });
 
   it('lists the preinstalled container template', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     expect(lab.run('PMX1', 'pveam list local').text).toBe(
       `${'NAME'.padEnd(60)} SIZE  \n${'local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst'.padEnd(60)} 123.70MB\n`,
     );
   });
 
   it('lists only shared storages with --target', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     lab.run('PMX1', 'pvesm add dir nas --path /mnt/nas --shared 1');
     expect(lab.run('PMX1', 'pvesm status --target PMX2 | cut -d " " -f 1').text).toBe('Name\nnas\n');
   });
 
   it('prints the error messages of the real pvesm', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     lab.run('PMX1', [CREATE_POOL, 'pvesm add zfspool tank --pool tank']);
     const refusals: readonly (readonly [string, string])[] = [
       ['add zfspool tank --pool tank', "create storage failed: storage ID 'tank' already defined\n"],

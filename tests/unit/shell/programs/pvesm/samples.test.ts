@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatStatuses } from '#shell/programs/pvesm/status.ts';
 import type { StorageStatus } from '#simulator/storage/status.ts';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const KIB = 1024;
 
@@ -89,6 +89,6 @@ nas           nfs   disabled               0               0               0    
   });
 
   it('lists its commands', () => {
-    expect(new Console('pair').run('PMX1', 'pvesm help').text).toBe(USAGE);
+    expect(openShell('pair').run('PMX1', 'pvesm help').text).toBe(USAGE);
   });
 });

@@ -1,11 +1,11 @@
 /** Tests transferring volumes through a file or a pipe with `pvesm export` and `pvesm import`. */
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const POOL = 'zpool create tank mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B';
 
 function lab() {
-  const console = new Console('pair');
+  const console = openShell('pair');
   console.run('PMX2', POOL);
   console.run('PMX1', [
     POOL,

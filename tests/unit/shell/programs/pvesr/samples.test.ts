@@ -1,13 +1,13 @@
 /** The complete samples of the command reference for `pvesr`, each from a state that was reached by commands. */
 import { describe, expect, it } from 'vitest';
+import { openShell, type Shell } from '../../../support/shell.ts';
 import { normalizeMigrationLog } from '../guest/migration-log.ts';
-import { Console } from '../system/console.ts';
 
 const MINUTE_MS = 60_000;
 
 /** Two nodes with `local-zfs` on both, and a VM on the first. */
-function start(): Console {
-  const console = new Console('pair-qdevice');
+function start(): Shell {
+  const console = openShell('pair-qdevice');
   for (const host of ['PMX1', 'PMX2']) {
     console.run(host, 'zpool create rpool mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B');
     console.run(host, 'zfs create rpool/data');
@@ -96,7 +96,7 @@ USAGE: pvesr <COMMAND> [ARGS] [OPTIONS]
 
 describe('samples of pvesr', () => {
   it('an unknown command', () => {
-    const { text, exitCode } = new Console('pair').run('PMX1', 'pvesr sync');
+    const { text, exitCode } = openShell('pair').run('PMX1', 'pvesr sync');
     expect(text.replace(/ +$/gm, '')).toBe(USAGE);
     expect(exitCode).toBe(255);
   });

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { allPrivileges, specialRoles } from '#shell/access/roles.ts';
 import { formatUserConfig, readUserConfig } from '#shell/access/user-config.ts';
-import { terminalOf } from '../pvecm-terminal.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const CONFIG = `user:eva@pve:1:0:Eva::eva@example.org:Nachts%3A nein::
 token:eva@pve!backup:0:0::
@@ -19,10 +19,10 @@ acl:1:/vms/100:eva@pve,eva@pve!backup:Starter:
 `;
 
 function cluster() {
-  const { type, fault, wait } = terminalOf('pair');
-  const pveum = (line: string, host = 'PMX1') => type(host, `pveum ${line}`);
+  const { run, fault, advance } = openShell('pair');
+  const pveum = (line: string, host = 'PMX1') => run(host, `pveum ${line}`);
   const pveumJson = (line: string) => JSON.parse(pveum(`${line} --output-format json`).stdout);
-  return { type, fault, wait, said: pveum, given: pveumJson };
+  return { run, fault, advance, said: pveum, given: pveumJson };
 }
 
 describe('user.cfg', () => {
@@ -31,7 +31,7 @@ describe('user.cfg', () => {
   });
 
   it('is written by commands, for all nodes', () => {
-    const { type, said: pveum } = cluster();
+    const { run, said: pveum } = cluster();
     for (const line of [
       "user add eva@pve --comment 'Nachts: nein' --firstname Eva --email eva@example.org",
       'group add admins --comment Leute',
@@ -44,10 +44,10 @@ describe('user.cfg', () => {
       'user token add eva@pve backup --privsep 0',
       "aclmod /vms/100 --tokens 'eva@pve!backup' --roles Starter",
     ]) {
-      expect(pveum(line), line).toMatchObject({ exit: 0, stderr: '' });
+      expect(pveum(line), line).toMatchObject({ exitCode: 0, stderr: '' });
     }
-    expect(type('PMX2', 'cat /etc/pve/user.cfg').stdout).toBe(CONFIG);
-    expect(type('PMX2', 'cat /etc/pve/priv/token.cfg').stdout).toMatch(/^eva@pve!backup [\da-f-]{36}\n$/);
+    expect(run('PMX2', 'cat /etc/pve/user.cfg').stdout).toBe(CONFIG);
+    expect(run('PMX2', 'cat /etc/pve/priv/token.cfg').stdout).toMatch(/^eva@pve!backup [\da-f-]{36}\n$/);
   });
 });
 
@@ -86,25 +86,25 @@ Permissions marked with '(*)' have the 'propagate' flag set.
   });
 
   it('are deleted with the user', () => {
-    const { type, said: pveum } = cluster();
+    const { run, said: pveum } = cluster();
     pveum('user add eva@pve');
     pveum('user token add eva@pve own');
     pveum("acl modify / --users eva@pve --tokens 'eva@pve!own' --roles PVEAdmin");
     pveum('user delete eva@pve');
-    expect(type('PMX1', 'cat /etc/pve/user.cfg').stdout).not.toContain('eva');
+    expect(run('PMX1', 'cat /etc/pve/user.cfg').stdout).not.toContain('eva');
   });
 });
 
 describe('a guest that is deleted', () => {
   it('is removed from its pool and from the ACLs', () => {
-    const { type, said: pveum } = cluster();
-    type('PMX1', 'qm create 100');
+    const { run, said: pveum } = cluster();
+    run('PMX1', 'qm create 100');
     pveum('pool add web');
     pveum('pool modify web --vms 100');
     pveum('user add eva@pve');
     pveum('acl modify /vms/100 --users eva@pve --roles PVEVMAdmin');
-    type('PMX1', 'qm destroy 100');
-    expect(type('PMX1', 'cat /etc/pve/user.cfg').stdout).not.toContain('100');
+    run('PMX1', 'qm destroy 100');
+    expect(run('PMX1', 'cat /etc/pve/user.cfg').stdout).not.toContain('100');
   });
 });
 
@@ -123,7 +123,7 @@ describe('roles', () => {
 });
 
 describe('pveum', () => {
-  const { said: pveum, fault, wait } = cluster();
+  const { said: pveum, fault, advance } = cluster();
   const verify = (problem: string, usage: string) =>
     `400 Parameter verification failed.\n${problem}\npveum ${usage}\n`;
 
@@ -148,12 +148,12 @@ describe('pveum', () => {
       verify("path: invalid ACL path '/vm'", 'acl modify <path> --roles <string> [OPTIONS]'),
     ],
   ])('refuses %s', (line, stderr) => {
-    expect(pveum(line)).toMatchObject({ exit: 255, stderr });
+    expect(pveum(line)).toMatchObject({ exitCode: 255, stderr });
   });
 
   it('changes nothing without quorum', () => {
     fault({ kind: 'power-off', host: 'PMX2' });
-    wait(10_000);
+    advance(10_000);
     expect(pveum('group add late').stderr).toBe(
       "create group failed: cfs-lock 'file-user_cfg' error: no quorum!\n",
     );
@@ -161,14 +161,14 @@ describe('pveum', () => {
 });
 
 describe('the options of a user', () => {
-  const { type, said: pveum, given } = cluster();
+  const { run, said: pveum, given } = cluster();
   const canLogIn = (user: string, password = 'geheim1234') =>
-    type('PMX2', `pveum ticket ${user}`, password).exit === 0;
+    run('PMX2', [`pveum ticket ${user}`, password]).exitCode === 0;
 
   it('include a password, which is stored as a hash and works on every node', () => {
-    expect(pveum('user add max@pve --password geheim1234').exit).toBe(0);
-    expect(type('PMX1', 'cat /etc/pve/priv/shadow.cfg').stdout).toMatch(/^max:\$.+:\n$/);
-    expect(type('PMX1', 'grep -r geheim1234 /etc').stdout).toBe('');
+    expect(pveum('user add max@pve --password geheim1234').exitCode).toBe(0);
+    expect(run('PMX1', 'cat /etc/pve/priv/shadow.cfg').stdout).toMatch(/^max:\$.+:\n$/);
+    expect(run('PMX1', 'grep -r geheim1234 /etc').stdout).toBe('');
     expect([canLogIn('max@pve'), canLogIn('max@pve', 'wrong')]).toEqual([true, false]);
   });
 
@@ -199,9 +199,9 @@ describe('the options of a user', () => {
 });
 
 describe('the options of a realm', () => {
-  const { type, said: pveum } = cluster();
+  const { run, said: pveum } = cluster();
   const LDAP = '--type ldap --server1 PMX2 --base_dn dc=example --user_attr uid';
-  const password = () => type('PMX2', 'cat /etc/pve/priv/realm/corp.pw').stdout;
+  const password = () => run('PMX2', 'cat /etc/pve/priv/realm/corp.pw').stdout;
 
   it('include a bind password, which has a file of its own', () => {
     pveum(`realm add corp ${LDAP} --password one`);

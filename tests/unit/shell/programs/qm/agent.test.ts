@@ -1,16 +1,16 @@
 /** Tests running programs in a VM through the QEMU guest agent. */
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
-function running(): Console {
-  const lab = new Console('trio-ceph');
+function running(): Shell {
+  const lab = openShell('trio-ceph');
   lab.run('PMX1', 'qm stop 100; qm set 100 --agent 1 --net0 virtio,bridge=vmbr0; qm start 100');
   lab.advance(60_000);
   return lab;
 }
 
 /** Runs a command in VM 100 and returns the agent's parsed reply. */
-function guestExec(lab: Console, command: string, host = 'PMX1'): unknown {
+function guestExec(lab: Shell, command: string, host = 'PMX1'): unknown {
   const reply: unknown = JSON.parse(lab.run(host, `qm guest exec 100 -- ${command}`).text);
   return reply;
 }

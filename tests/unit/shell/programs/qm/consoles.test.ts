@@ -1,9 +1,9 @@
 /** Tests out-of-band access to a VM: serial port, QEMU monitor, guest agent and keyboard. */
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
-function running(options = ''): Console {
-  const lab = new Console('pair');
+function running(options = ''): Shell {
+  const lab = openShell('pair');
   lab.run('PMX1', `qm create 100 --name web1 --scsi0 local:8 ${options} --start`);
   lab.advance(60_000);
   return lab;

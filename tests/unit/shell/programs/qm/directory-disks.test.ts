@@ -1,12 +1,12 @@
 /** Tests VM disks stored as raw files on the default storage `local`. */
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
 const IMAGES = '/var/lib/vz/images/100';
 const CREATE = 'qm create 100 --name web1 --scsi0 local:32 --start';
 
-function running(scenario = 'pair'): Console {
-  const lab = new Console(scenario);
+function running(scenario = 'pair'): Shell {
+  const lab = openShell(scenario);
   lab.run('PMX1', CREATE);
   lab.advance(60_000);
   return lab;
@@ -14,7 +14,7 @@ function running(scenario = 'pair'): Console {
 
 describe('a disk on a directory storage', () => {
   it('is a sparse file that grows with what its VM writes', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     expect(lab.run('PMX1', CREATE).text).toBe(
       `Formatting '${IMAGES}/vm-100-disk-0.raw', fmt=raw size=34359738368 preallocation=off
 scsi0: successfully created disk 'local:100/vm-100-disk-0.raw,size=32G'

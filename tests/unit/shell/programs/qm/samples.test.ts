@@ -64,17 +64,17 @@ const WEB = `qm create 100 --name web1 --agent 1 --cores 2 --sockets 1 --numa 0 
 
 describe('samples of qm', () => {
   it('lists its commands', () => {
-    expect(vmLab().text('qm help')).toBe(USAGE);
+    expect(vmLab().run('PMX1', 'qm help').text).toBe(USAGE);
   });
 
   it('creates and lists VMs', () => {
-    const { run, text, lab } = vmLab();
-    expect(text('qm create 101 --name db1 --memory 4096 --scsi0 local-zfs:32')).toBe(
+    const lab = vmLab();
+    expect(lab.run('PMX1', 'qm create 101 --name db1 --memory 4096 --scsi0 local-zfs:32').text).toBe(
       "scsi0: successfully created disk 'local-zfs:vm-101-disk-0,size=32G'\n",
     );
-    run(`${WEB} --start`);
+    lab.run('PMX1', `${WEB} --start`);
     const pid = String(lab.world.guests.running.PMX1?.['100']?.pid);
-    expect(text('qm list').replace(pid.padEnd(10), '12345     ')).toBe(
+    expect(lab.run('PMX1', 'qm list').text.replace(pid.padEnd(10), '12345     ')).toBe(
       `      VMID NAME                 STATUS     MEM(MB)    BOOTDISK(GB) PID       
        100 web1                 running    2048              32.00 12345     
        101 db1                  stopped    4096              32.00 0         
@@ -83,10 +83,10 @@ describe('samples of qm', () => {
   });
 
   it('shows the config as in the sample, apart from random values', () => {
-    const { run, text } = vmLab();
-    run(WEB);
+    const lab = vmLab();
+    lab.run('PMX1', WEB);
     const volatileLines = /^(?:meta|smbios1|vmgenid): .*\n/gm;
-    const shown = text('qm config 100');
+    const shown = lab.run('PMX1', 'qm config 100').text;
     expect(shown.replace(volatileLines, '')).toBe(`agent: 1
 boot: order=scsi0;net0
 cores: 2
@@ -105,13 +105,15 @@ sockets: 1
   });
 
   it('shows the verbose status, with the HA state indented', () => {
-    const { run, text } = vmLab();
-    run(WEB);
-    expect(text('qm status 100')).toBe('status: stopped\n');
-    expect(text('qm status 100 --verbose')).toBe(
+    const lab = vmLab();
+    lab.run('PMX1', WEB);
+    expect(lab.run('PMX1', 'qm status 100').text).toBe('status: stopped\n');
+    expect(lab.run('PMX1', 'qm status 100 --verbose').text).toBe(
       'cpus: 2\nha:\n\tmanaged: 0\nmaxdisk: 34359738368\nmaxmem: 2147483648\nmem: 0\nname: web1\nqmpstatus: stopped\nstatus: stopped\nuptime: 0\nvmid: 100\n',
     );
-    run('ha-manager add vm:100 --state stopped');
-    expect(text('qm status 100 --verbose | grep -A 2 ha')).toBe('ha:\n\tmanaged: 1\n\tstate: stopped\n');
+    lab.run('PMX1', 'ha-manager add vm:100 --state stopped');
+    expect(lab.run('PMX1', 'qm status 100 --verbose | grep -A 2 ha').text).toBe(
+      'ha:\n\tmanaged: 1\n\tstate: stopped\n',
+    );
   });
 });

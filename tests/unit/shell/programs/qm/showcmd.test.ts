@@ -61,12 +61,13 @@ function card(bootIndex: number): string {
 
 describe('qm showcmd', () => {
   it('prints the QEMU command for Linux with an empty CD-ROM drive', () => {
-    const { text } = vmLab();
-    text(
+    const lab = vmLab();
+    lab.run(
+      'PMX1',
       `qm create 8006 --name simple --cores 3 --memory 768 --ostype l26 --numa 0 --scsihw virtio-scsi-pci ${IDS} ` +
         '--scsi0 local-zfs:1,discard=on --ide2 none,media=cdrom',
-    );
-    expect(text('qm showcmd 8006 --pretty')).toBe(
+    ).text;
+    expect(lab.run('PMX1', 'qm showcmd 8006 --pretty').text).toBe(
       `${START}  -cpu kvm64,enforce,+kvm_pv_eoi,+kvm_pv_unhalt,+lahf_lm,+sep \\
   -m 768 \\
   -object '{"id":"throttle-drive-scsi0","limits":{},"qom-type":"throttle-group"}' \\
@@ -79,12 +80,13 @@ ${card(102)}  -machine 'hpet=off,type=pc+pve0'
   });
 
   it('prints the QEMU command for Windows with an I/O thread and the guest agent', () => {
-    const { text } = vmLab();
-    text(
+    const lab = vmLab();
+    lab.run(
+      'PMX1',
       `qm create 8006 --name simple --cores 3 --memory 4096 --ostype win10 --agent 1 --scsihw virtio-scsi-single ${IDS} ` +
         '--scsi0 local-zfs:1,iothread=1',
-    );
-    expect(text('qm showcmd 8006 --pretty')).toBe(
+    ).text;
+    expect(lab.run('PMX1', 'qm showcmd 8006 --pretty').text).toBe(
       `${START}  -global 'kvm-pit.lost_tick_policy=discard' \\
   -cpu 'kvm64,enforce,hv_ipi,hv_relaxed,hv_reset,hv_runtime,hv_spinlocks=0x1fff,hv_stimer,hv_synic,hv_time,hv_vapic,hv_vpindex,+kvm_pv_eoi,+kvm_pv_unhalt,+lahf_lm,+sep' \\
   -m 4096 \\
@@ -103,11 +105,14 @@ ${card(101)}  -rtc 'driftfix=slew,base=localtime' \\
   });
 
   it('prints one line without --pretty, and reports settings that are not simulated', () => {
-    const { text } = vmLab();
-    text('qm create 100 --ide2 none,media=cdrom; qm snapshot 100 before; qm set 100 --memory 64');
-    expect(text('qm showcmd 100')).toMatch(/^\/usr\/bin\/kvm -id 100 -name 'vm100,debug-threads=on' .*\n$/);
-    expect(text('qm showcmd 100 --snapshot before')).toContain(' -m 512 ');
-    text('qm set 100 --vga qxl');
-    expect(text('qm showcmd 100')).toBe('qm showcmd with vga: not simulated yet\n');
+    const lab = vmLab();
+    lab.run('PMX1', 'qm create 100 --ide2 none,media=cdrom; qm snapshot 100 before; qm set 100 --memory 64')
+      .text;
+    expect(lab.run('PMX1', 'qm showcmd 100').text).toMatch(
+      /^\/usr\/bin\/kvm -id 100 -name 'vm100,debug-threads=on' .*\n$/,
+    );
+    expect(lab.run('PMX1', 'qm showcmd 100 --snapshot before').text).toContain(' -m 512 ');
+    lab.run('PMX1', 'qm set 100 --vga qxl').text;
+    expect(lab.run('PMX1', 'qm showcmd 100').text).toBe('qm showcmd with vga: not simulated yet\n');
   });
 });

@@ -1,12 +1,11 @@
 /** A node with a ZFS storage for VMs, for tests of qm. */
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 export function vmLab(scenario = 'pair') {
-  const lab = new Console(scenario);
+  const lab = openShell(scenario);
   lab.run('PMX1', [
     'zpool create tank mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B',
     'pvesm add zfspool local-zfs --pool tank --sparse 1',
   ]);
-  const run = (line: string, host = 'PMX1') => lab.run(host, line);
-  return { lab, run, text: (line: string, host = 'PMX1') => run(line, host).text };
+  return lab;
 }

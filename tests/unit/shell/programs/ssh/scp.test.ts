@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 describe('scp', () => {
   it('copies to another node and prints one progress line', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     const { text, exitCode } = on.run('PMX1', 'scp /etc/hosts PMX2:/tmp/');
     expect(exitCode).toBe(0);
     expect(text).toMatch(/^\rhosts +100% {2}\d{3} {3}\d+\.\dKB\/s {3}00:00 {5}\n$/);
@@ -11,14 +11,14 @@ describe('scp', () => {
   });
 
   it('expands a glob on the remote host', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'mkdir in; scp -q PMX2:/etc/host* in');
     expect(on.run('PMX1', 'ls in').text).toBe('hostname  hosts\n');
     expect(on.run('PMX1', 'cat in/hostname').text).toBe('PMX2\n');
   });
 
   it('takes time to transfer, and fails when the remote host goes down', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'truncate -s 4G big');
     on.run('PMX1', 'scp big PMX2:', 3000);
     expect(on.shown('PMX1')).toContain(' 18% ');
@@ -43,11 +43,11 @@ describe('scp', () => {
       255,
     ],
   ])('%s', (line, text, exitCode) => {
-    expect(new Console('pair').run('PMX1', line)).toMatchObject({ text, exitCode });
+    expect(openShell('pair').run('PMX1', line)).toMatchObject({ text, exitCode });
   });
 
   it('copies directories recursively, and local files like cp', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'scp -qr /etc/network PMX2:there; scp /etc/hosts here');
     expect(on.run('PMX2', 'ls there').text).toBe('interfaces  interfaces.d\n');
     expect(on.run('PMX1', 'diff here /etc/hosts && echo same').text).toBe('same\n');
@@ -56,7 +56,7 @@ describe('scp', () => {
 
 describe('a real program that the simulator lacks', () => {
   it('is reported as not simulated rather than not found', () => {
-    const on = new Console('pair-qdevice');
+    const on = openShell('pair-qdevice');
     expect(on.run('PMX1', 'rsync a b')).toMatchObject({
       text: '-bash: rsync: not simulated yet\nQuorate: Use "scp" instead.\n',
       exitCode: 127,
@@ -65,7 +65,7 @@ describe('a real program that the simulator lacks', () => {
   });
 
   it('is not found on plain Debian if it belongs to Proxmox VE', () => {
-    const on = new Console('pair-qdevice');
+    const on = openShell('pair-qdevice');
     expect(on.run('zeuge', 'pveum').text).toBe('-bash: pveum: command not found\n');
     expect(on.run('zeuge', 'tar').text).toBe('-bash: tar: not simulated yet\n');
   });

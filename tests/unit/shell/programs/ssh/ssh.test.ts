@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const QUESTION = 'Are you sure you want to continue connecting (yes/no/[fingerprint])? ';
 
 describe('ssh', () => {
   it('asks about the key once, then for the password, and runs the command there', () => {
-    const on = new Console('empty-pair');
+    const on = openShell('empty-pair');
     const first = on.run('PMX1', 'ssh 192.0.2.20 echo hello');
     expect(first.text).toMatch(
       /^The authenticity of host '192\.0\.2\.20 \(192\.0\.2\.20\)' can't be established\.\nED25519 key fingerprint is SHA256:[\w+/]{43}\.\nThis key is not known by any other names\.\n$/,
@@ -27,7 +27,7 @@ describe('ssh', () => {
     ['echo left | { scp -q /etc/hostname PMX2:/root/name; cat; }', 'left\n'],
     ['echo left | { ssh-copy-id PMX2 > /dev/null 2>&1; cat; }', 'left\n'],
   ])('asks about the key on the terminal, and leaves the input of `%s` alone', (line, text) => {
-    const on = new Console('empty-pair');
+    const on = openShell('empty-pair');
     expect(on.run('PMX1', line).prompt).toBe(QUESTION);
     expect(on.run('PMX1', 'perhaps').prompt).toBe("Please type 'yes', 'no' or the fingerprint: ");
     expect(on.run('PMX1', 'yes').mode).toBe('secret');
@@ -35,13 +35,13 @@ describe('ssh', () => {
   });
 
   it('does not take a piped “yes” as trust in the key', () => {
-    const on = new Console('empty-pair');
+    const on = openShell('empty-pair');
     expect(on.run('PMX1', 'echo yes | ssh PMX2 true').prompt).toBe(QUESTION);
     expect(on.run('PMX1', 'no')).toMatchObject({ text: 'Host key verification failed.\n', exitCode: 255 });
   });
 
   it('opens a session on the other host and comes back', () => {
-    const on = new Console('empty-pair');
+    const on = openShell('empty-pair');
     const inside = on.run('PMX1', ['ssh zeuge', 'yes', 'proxmox']);
     expect(inside.text).toContain('Linux zeuge 6.12');
     expect(inside.prompt).toBe('root@zeuge:~# ');
@@ -51,24 +51,24 @@ describe('ssh', () => {
   });
 
   it('returns the exit code of the remote command', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', 'ssh PMX2 "exit 7"').exitCode).toBe(7);
   });
 
   it('needs neither key question nor password between the nodes of a cluster', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', 'ssh 10.10.10.12 echo there')).toMatchObject({ text: 'there\n', exitCode: 0 });
   });
 
   it('exits with 255 when the remote host goes down, and the command line continues', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', "timeout 60 ssh PMX2 'sleep 100'; echo $?", 1_000);
     on.fault({ kind: 'power-off', host: 'PMX2' });
     expect(on.shown('PMX1')).toContain('client_loop: send disconnect: Broken pipe\n255\n');
   });
 
   it('gives up after three wrong passwords', () => {
-    const on = new Console('empty-pair');
+    const on = openShell('empty-pair');
     const { text, exitCode } = on.run('PMX1', ['ssh zeuge', 'yes', 'a', 'b', 'c']);
     expect(text.match(/Permission denied, please try again\.\n/g)).toHaveLength(2);
     expect(text).toContain('root@zeuge: Permission denied (publickey,password).\n');
@@ -76,19 +76,19 @@ describe('ssh', () => {
   });
 
   it('rejects users other than root', () => {
-    const on = new Console('empty-pair');
+    const on = openShell('empty-pair');
     expect(on.run('PMX1', ['ssh bob@zeuge', 'yes', 'proxmox', 'proxmox', 'proxmox']).exitCode).toBe(255);
   });
 
   it('aborts without storing a host key that the user declines', () => {
-    const on = new Console('empty-pair');
+    const on = openShell('empty-pair');
     expect(on.run('PMX1', ['ssh zeuge', 'no'])).toMatchObject({ exitCode: 255 });
     expect(on.shown('PMX1')).toContain('Host key verification failed.\n');
     expect(on.run('PMX1', 'ssh zeuge').prompt).toBe(QUESTION);
   });
 
   it('says why there is no connection', () => {
-    const on = new Console('empty-pair');
+    const on = openShell('empty-pair');
     on.run('zeuge', 'systemctl stop ssh');
     expect(on.run('PMX1', 'ssh 192.0.2.20').text).toBe(
       'ssh: connect to host 192.0.2.20 port 22: Connection refused\n',
@@ -110,7 +110,7 @@ describe('ssh', () => {
   });
 
   it('asks nothing in batch mode', () => {
-    const on = new Console('empty-pair');
+    const on = openShell('empty-pair');
     const line = 'ssh -o BatchMode=yes -o StrictHostKeyChecking=no 192.0.2.20 true';
     expect(on.run('PMX1', 'ssh -o BatchMode=yes 192.0.2.20 true')).toMatchObject({
       text: 'Host key verification failed.\n',
@@ -121,7 +121,7 @@ describe('ssh', () => {
   });
 
   it('ends when the other host loses power', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'ssh PMX2');
     on.fault({ kind: 'power-off', host: 'PMX2' });
     on.advance(60_000);
@@ -134,7 +134,7 @@ describe('ssh', () => {
     ['ssh -Z zeuge', /^unknown option -- Z\nusage: ssh /],
     ['ssh -p', /^option requires an argument -- p\n/],
   ])('%s', (line, text) => {
-    const answer = new Console('empty-pair').run('PMX1', line);
+    const answer = openShell('empty-pair').run('PMX1', line);
     expect(answer.text).toMatch(text);
     expect(answer.exitCode).toBe(255);
   });

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { catalog } from '#shell/programs/catalog.ts';
 import { testSeed } from '../../../../seed.ts';
-import { Console } from './console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const WORDS = [
   'status',
@@ -84,7 +84,8 @@ const NAMES = [
 
 describe('every system program', () => {
   it('answers any arguments with text and an exit code, and can be interrupted', async () => {
-    const on = new Console('pair-qdevice');
+    const on = openShell('pair-qdevice');
+    on.open('PMX1');
     await fc.assert(
       fc.property(
         fc.constantFrom(...NAMES),
@@ -92,16 +93,16 @@ describe('every system program', () => {
         (name, args) => {
           const line = [name, ...args.map((word) => `'${word}'`)].join(' ');
           if (on.world.shell.sessions.PMX1?.mode === 'closed')
-            on.simulation.replay({ entries: on.simulation.journal.entries.slice(0, 3), endMs: 0 });
+            on.simulation.replay({ entries: on.simulation.journal.entries.slice(0, 1), endMs: 0 });
           const from = on.world.output.length;
           let answer = on.run('PMX1', line, 3_000);
           for (let round = 0; answer.mode !== 'prompt' && answer.mode !== 'closed' && round < 3; round++) {
-            answer = on.press('PMX1', 'ctrl-c');
+            answer = on.pressKey('PMX1', 'ctrl-c');
           }
           const text = on.shown('PMX1', from);
           expect(['prompt', 'closed']).toContain(answer.mode);
           expect(text).not.toMatch(/undefined|NaN|\[object|simulator failed /);
-          expect(Number.isInteger(answer.exitCode)).toBe(true);
+          expect(Number.isInteger(on.session('PMX1').lastExit)).toBe(true);
         },
       ),
       { numRuns: 1500, seed: testSeed(7) },

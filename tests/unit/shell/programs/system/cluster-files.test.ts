@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from './console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const JOIN = ['pvecm add 192.0.2.11 --link0 10.10.10.12 --link1 10.10.20.12', 'proxmox', 'yes'];
 
@@ -19,7 +19,7 @@ function derOf(pem: string): Buffer {
 }
 
 describe('/etc/pve of a node that was just installed', () => {
-  const lab = new Console('empty-pair');
+  const lab = openShell('empty-pair');
 
   it('has the files created by the installer, with their owners, modes and sizes', () => {
     expect(table(lab.run('PMX1', 'ls -l /etc/pve').text)).toEqual([
@@ -96,7 +96,7 @@ describe('keys and certificates', () => {
   ];
 
   it.each(files)('%s is a PEM file of well-formed DER that says it is simulated', (name) => {
-    const der = derOf(new Console('empty-pair').run('PMX1', `cat /etc/pve/${name}`).text);
+    const der = derOf(openShell('empty-pair').run('PMX1', `cat /etc/pve/${name}`).text);
     expect(der[0]).toBe(0x30);
     expect(der.readUInt16BE(2)).toBe(der.length - 4);
     expect(der.toString('latin1')).toContain('Simulated by Quorate. This is not a key');
@@ -108,14 +108,14 @@ describe('keys and certificates', () => {
 
   it('differ from seed to seed and from key to key, and are the same for the same seed', () => {
     const read = (seed: number, name: string) =>
-      new Console('empty-pair', seed).run('PMX1', `cat /etc/pve/${name}`).text;
+      openShell('empty-pair', seed).run('PMX1', `cat /etc/pve/${name}`).text;
     expect(read(1, 'pve-www.key')).toBe(read(1, 'pve-www.key'));
     expect(read(1, 'pve-www.key')).not.toBe(read(2, 'pve-www.key'));
     expect(read(1, 'local/pve-ssl.key')).not.toBe(read(1, 'priv/authkey.key'));
   });
 
   it('are unchanged by a second updatecerts, and --force renews only the node certificate', () => {
-    const lab = new Console('empty-pair');
+    const lab = openShell('empty-pair');
     const read = (name: string) => lab.run('PMX1', `cat /etc/pve/${name}`).text;
     const before = files.map(read);
     expect(lab.run('PMX1', 'pvecm updatecerts').text).toBe(
@@ -130,7 +130,7 @@ describe('keys and certificates', () => {
 });
 
 describe('/etc/pve after a join', () => {
-  const lab = new Console('empty-pair');
+  const lab = openShell('empty-pair');
   lab.run('PMX1', 'pvecm create lab --link0 10.10.10.11 --link1 10.10.20.11');
   lab.advance(5000);
   const authority = lab.run('PMX1', 'cat /etc/pve/pve-root-ca.pem').text;
@@ -171,7 +171,7 @@ describe('/etc/pve after a join', () => {
 
 describe('two clusters whose rings have the same number', () => {
   it('keep their files apart', () => {
-    const lab = new Console('empty-pair');
+    const lab = openShell('empty-pair');
     for (const host of ['PMX1', 'PMX2']) lab.run(host, `pvecm create of-${host}`);
     lab.advance(10_000);
     lab.run('PMX1', 'touch /etc/pve/mine');
@@ -182,7 +182,7 @@ describe('two clusters whose rings have the same number', () => {
 });
 
 describe('pvecm create as a task', () => {
-  const lab = new Console('empty-pair');
+  const lab = openShell('empty-pair');
   const shown = lab.run('PMX1', 'pvecm create lab').text;
 
   it('leaves a line in the index and a log named by its UPID', () => {

@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { completeLine } from '#shell/lineeditor/completion.ts';
-import { Console } from './console.ts';
+import { openShell } from '../../../support/shell.ts';
 
-const on = new Console('pair-qdevice');
+const on = openShell('pair-qdevice');
+on.open('PMX1');
 
 function completions(line: string): string[] {
-  return completeLine(on.world, on.world.shell.sessions.PMX1, line).candidates.map(
+  return completeLine(on.world, on.session('PMX1'), line).candidates.map(
     (candidate) => candidate.text,
   );
 }

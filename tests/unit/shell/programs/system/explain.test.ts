@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { startSimulation } from '#shell/simulation.ts';
 import { presets } from '#simulator/scenarios/presets.ts';
-import { Console } from './console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 /** Runs `explain` on PMX1 after PMX3, which hosts two HA guests, has lost power. */
 function runExplain(lang: 'de' | 'en', columns: number, args = '', seconds = 200) {
@@ -14,14 +14,7 @@ function runExplain(lang: 'de' | 'en', columns: number, args = '', seconds = 200
   simulation.apply({ kind: 'shell.open', session: 'reader', host: 'PMX1', lang, columns, rows: 24 });
   simulation.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX3' } });
   simulation.apply({ kind: 'advance', ms: seconds * 1000 });
-  const from = simulation.world.output.length;
-  simulation.apply({ kind: 'shell.line', session: 'reader', text: `explain ${args}` });
-  const text = simulation.world.output
-    .slice(from)
-    .filter(({ stream }) => stream === 'stdout' || stream === 'stderr')
-    .map((chunk) => chunk.text)
-    .join('');
-  return { text, exitCode: simulation.world.shell.sessions.reader?.lastExit };
+  return openShell(simulation).type('reader', `explain ${args}`);
 }
 
 describe('explain', () => {
@@ -47,7 +40,7 @@ describe('explain', () => {
   });
 
   it('reports a guest that runs but is unreachable for clients', () => {
-    const lab = new Console('pair');
+    const lab = openShell('pair');
     lab.run('PMX1', 'qm create 100 --name web1 --start');
     lab.advance(60_000);
     lab.run('PMX1', 'ip link set eno1 down');
@@ -58,7 +51,7 @@ describe('explain', () => {
   });
 
   it('reports the data lost by a guest that started from a replica', () => {
-    const lab = new Console('pair-qdevice');
+    const lab = openShell('pair-qdevice');
     for (const host of ['PMX1', 'PMX2']) lab.run(host, 'zpool create tank /dev/disk/by-id/nvme-A');
     lab.run('PMX1', [
       'pvesm add zfspool tank --pool tank; qm create 100 --scsi0 tank:4 --start; ha-manager add vm:100',
@@ -73,7 +66,7 @@ describe('explain', () => {
   });
 
   it.each([100, 400, 600, 900])('prints spans that match their two times (%i ms into a second)', (ms) => {
-    const lab = new Console('pair-qdevice');
+    const lab = openShell('pair-qdevice');
     for (const host of ['PMX1', 'PMX2']) lab.run(host, 'zpool create tank /dev/disk/by-id/nvme-A');
     lab.run('PMX1', [
       'pvesm add zfspool tank --pool tank; qm create 100 --scsi0 tank:4 --start; ha-manager add vm:100',
@@ -96,13 +89,8 @@ describe('explain', () => {
   ] as const)('names the task that made a stop by HA fail (%s)', (lang, failure, running, ended) => {
     const simulation = startSimulation('trio-ceph', 1);
     simulation.apply({ kind: 'shell.open', session: 'reader', host: 'PMX1', lang, columns: 80, rows: 24 });
-    const run = (text: string, ms = 0) => {
-      const from = simulation.world.output.length;
-      simulation.apply({ kind: 'shell.line', session: 'reader', text });
-      simulation.apply({ kind: 'advance', ms });
-      const chunks = simulation.world.output.slice(from).map((chunk) => chunk.text);
-      return chunks.join('').replaceAll(/\s+/g, ' ');
-    };
+    const run = (line: string, ms = 0) =>
+      openShell(simulation).type('reader', line, ms).text.replaceAll(/\s+/g, ' ');
     run('qm create 200 --scsi0 vm_nvme:32; ha-manager add vm:200', 120_000);
     run('qm clone 200 201 --bwlimit 1000 >/dev/null & sleep 1; qm stop 200', 60_000);
     for (const text of [failure, "can't lock file", 'qmclone', running, 'set vm:200 --state disabled'])
@@ -122,7 +110,7 @@ describe('explain', () => {
   });
 
   it('rejects an unknown fault number or guest', () => {
-    expect(runExplain('de', 80, '9')).toEqual({
+    expect(runExplain('de', 80, '9')).toMatchObject({
       text: 'explain: So viele Ausfälle gab es noch nicht: bisher 1.\n',
       exitCode: 1,
     });

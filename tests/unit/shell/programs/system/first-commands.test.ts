@@ -3,8 +3,7 @@ import { expandNames } from '#shell/not-simulated.ts';
 import { SUBSTITUTES } from '#shell/session/substitutes.ts';
 import { startSimulation } from '#shell/simulation.ts';
 import { presets } from '#simulator/scenarios/presets.ts';
-import { play } from '../../damage/play.ts';
-import { Console } from './console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 describe('last', () => {
   const HISTORY = `PMX1# true
@@ -16,8 +15,7 @@ describe('last', () => {
     PMX2# exit`;
 
   it('distinguishes a crash from a shutdown', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       HISTORY,
       `PMX1# last -x
       => reboot   system boot  7.0.14-14-pve    Mon Mar  2 08:57 - crash
@@ -37,11 +35,12 @@ describe('last', () => {
   });
 
   it('shows a crash only in the logins before Proxmox VE 9', () => {
-    play(
+    openShell(
       startSimulation({
         ...presets.pair,
         hosts: presets.pair.hosts.map((host) => ({ ...host, release: '8.4' })),
       }),
+    ).play(
       HISTORY,
       `PMX1# last reboot
       !> crash
@@ -56,9 +55,7 @@ describe('last', () => {
 
 describe('the state of a link', () => {
   it('is the same in ethtool, ip and sysfs', () => {
-    play(
-      'pair',
-      `PMX1# ethtool eno2; cat /sys/class/net/eno2/speed
+    openShell('pair').play(`PMX1# ethtool eno2; cat /sys/class/net/eno2/speed
       => Speed: 10000Mb/s
       => Link detected: yes
       @ fault unplug PMX1 eno2
@@ -77,12 +74,11 @@ describe('the state of a link', () => {
       => bus-info: 0000:03:00.1
       PMX1# ethtool eno9; echo $?
       => No such device
-      => 75`,
-    );
+      => 75`);
   });
 
   it('decides whether the counters grow', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     const counters = (name: string) => on.run('PMX1', `ip -s link show ${name}`).text;
     on.fault({ kind: 'unplug', host: 'PMX1', nic: 'eno2' });
     const [linked, unplugged] = [counters('eno1'), counters('eno2')];
@@ -93,7 +89,7 @@ describe('the state of a link', () => {
 });
 
 describe('nc', () => {
-  const on = new Console('pair-qdevice');
+  const on = openShell('pair-qdevice');
   on.fault({ kind: 'unplug', host: 'PMX2', nic: 'eno2' });
 
   it.each([
@@ -123,7 +119,7 @@ describe('nc', () => {
 });
 
 describe('the terminal', () => {
-  const on = new Console('pair');
+  const on = openShell('pair');
   const CTRL_X = '\x18';
   const EXAMPLES: Readonly<Record<string, string>> = {
     less: 'less /etc/hostname',
@@ -180,15 +176,12 @@ describe('the terminal', () => {
   });
 
   it('is a console, also while its host is down', () => {
-    play(
-      'pair',
-      `@ fault power-off PMX2
+    openShell('pair').play(`@ fault power-off PMX2
       PMX2# true
       => PMX2 is powered off
       !> ssh
       @ fault power-on PMX2
       PMX2# true
-      => PMX2 is still booting`,
-    );
+      => PMX2 is still booting`);
   });
 });

@@ -6,11 +6,11 @@ import { programs } from '#shell/programs/index.ts';
 import { agoText, spanText } from '#shell/programs/systemd/span.ts';
 import { builtins } from '#shell/session/builtins/index.ts';
 import { isTimezone, systemdTimestamp, toWallTime } from '#simulator/os/wall-clock.ts';
-import { Console } from './console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 describe('poweroff and reboot', () => {
   it('poweroff stops the services cleanly, then powers the host off', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX2', 'poweroff').mode).toBe('closed');
     expect(on.shown('PMX2')).toContain('PMX2 is shutting down.');
     on.advance(20_000);
@@ -19,14 +19,14 @@ describe('poweroff and reboot', () => {
   });
 
   it.each(['reboot', 'systemctl reboot', 'shutdown -r now'])('%s starts the host again', (line) => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX2', line);
     on.advance(90_000);
     expect(on.world.os.PMX2).toMatchObject({ boot: 'up', bootCount: 2 });
   });
 
   it('uptime and the journal agree on the boot time', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.fault({ kind: 'reset', host: 'PMX2' });
     on.advance(120_000);
     on.open('PMX2');
@@ -36,12 +36,12 @@ describe('poweroff and reboot', () => {
   });
 
   it('shutdown waits until the scheduled time, and Ctrl-C cancels it', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     const waiting = on.run('PMX2', 'shutdown -h +2', 60_000);
     expect(waiting.text).toBe(
       "Shutdown scheduled for Mon 2026-03-02 09:02:00 CET, use 'shutdown -c' to cancel.\n",
     );
-    expect(on.press('PMX2', 'ctrl-c').mode).toBe('prompt');
+    expect(on.pressKey('PMX2', 'ctrl-c').mode).toBe('prompt');
     on.advance(300_000);
     expect(on.world.os.PMX2?.boot).toBe('up');
     on.run('PMX2', 'shutdown -h 09:10', 1_000);
@@ -55,13 +55,13 @@ describe('poweroff and reboot', () => {
     ['poweroff now', 'Too many arguments.\n', 1],
     ['reboot -z', "reboot: invalid option -- 'z'\n", 1],
   ])('%s', (line, text, exitCode) => {
-    expect(new Console('pair').run('PMX1', line)).toMatchObject({ text, exitCode });
+    expect(openShell('pair').run('PMX1', line)).toMatchObject({ text, exitCode });
   });
 });
 
 describe('timedatectl', () => {
   it('shows the clock of the host', () => {
-    const { text } = new Console('pair').run('PMX1', 'timedatectl');
+    const { text } = openShell('pair').run('PMX1', 'timedatectl');
     expect(text).toBe(
       '               Local time: Mon 2026-03-02 09:00:00 CET\n' +
         '           Universal time: Mon 2026-03-02 08:00:00 UTC\n' +
@@ -72,7 +72,7 @@ describe('timedatectl', () => {
   });
 
   it('changes time zone and synchronisation', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', 'timedatectl set-timezone America/New_York').exitCode).toBe(0);
     expect(on.run('PMX1', 'timedatectl').text).toContain('Time zone: America/New_York (');
     expect(on.run('PMX1', 'timedatectl').text).toContain('Local time: Mon 2026-03-02 03:00:00');
@@ -90,13 +90,13 @@ describe('timedatectl', () => {
     ['timedatectl frob', "Unknown command verb 'frob'.\n"],
     ['timedatectl set-ntp perhaps', 'Failed to parse NTP setting: perhaps\n'],
   ])('%s', (line, text) => {
-    expect(new Console('pair').run('PMX1', line)).toMatchObject({ text, exitCode: 1 });
+    expect(openShell('pair').run('PMX1', line)).toMatchObject({ text, exitCode: 1 });
   });
 });
 
 describe('watch', () => {
   it('clears the screen and reruns the command at each interval', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'watch -n1 pvecm status', 2_500);
     on.fault({ kind: 'power-off', host: 'PMX2' });
     on.advance(8_000);
@@ -105,7 +105,7 @@ describe('watch', () => {
     expect(screens[0]).toMatch(/^Every 1\.0s: pvecm status +PMX1: Mon Mar {2}2 09:00:00 2026\n\n/);
     expect(screens[0]).toContain('Quorate:          Yes');
     expect(screens.at(-1)).toContain('Quorate:          No');
-    expect(on.press('PMX1', 'ctrl-c')).toMatchObject({ mode: 'prompt', exitCode: 0 });
+    expect(on.pressKey('PMX1', 'ctrl-c')).toMatchObject({ mode: 'prompt', exitCode: 0 });
   });
 
   it.each([
@@ -114,14 +114,14 @@ describe('watch', () => {
     ['echo 127.0.0.1 127.0.0.2 | xargs -n1 ping', 130],
     ['find /etc/pve/nodes -maxdepth 1 -exec ping 127.0.0.1 \\;', 130],
   ])('%s: one Ctrl-C ends it together with its command', (line, exitCode) => {
-    const on = new Console('trio-ceph');
+    const on = openShell('trio-ceph');
     for (const host of ['PMX2', 'PMX3']) on.fault({ kind: 'power-off', host });
     expect(on.run('PMX1', line, 5_000).mode).toBe('busy');
-    expect(on.press('PMX1', 'ctrl-c')).toMatchObject({ mode: 'prompt', exitCode, tookMs: 0 });
+    expect(on.pressKey('PMX1', 'ctrl-c')).toMatchObject({ mode: 'prompt', exitCode, tookMs: 0 });
   });
 
   it('ends on a change or an error when asked to, and fits the screen', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', 'watch -e -n1 false').exitCode).toBe(8);
     expect(on.run('PMX1', 'watch -g -n0.5 pvecm status').exitCode).toBe(0);
     on.simulation.apply({ kind: 'shell.resize', session: 'PMX1', columns: 40, rows: 8 });
@@ -135,7 +135,7 @@ describe('watch', () => {
     ['watch -n x true', /^watch: failed to parse argument: 'x'\n$/],
     ['watch -Z', /^watch: invalid option -- 'Z'\n/],
   ])('%s', (line, text) => {
-    const answer = new Console('pair').run('PMX1', line);
+    const answer = openShell('pair').run('PMX1', line);
     expect(answer.text).toMatch(text);
     expect(answer.exitCode).toBe(1);
   });
@@ -143,7 +143,7 @@ describe('watch', () => {
 
 describe('man and help', () => {
   it('has a page with all sections for every program', () => {
-    const on = new Console('pair-qdevice');
+    const on = openShell('pair-qdevice');
     for (const { name } of programs) {
       const { text, exitCode } = on.run('PMX1', `man ${name}`);
       expect(exitCode, name).toBe(0);
@@ -162,18 +162,18 @@ describe('man and help', () => {
   });
 
   it('has pages for subcommands and daemons, and skips the pager with -P cat', () => {
-    const on = new Console('pair-qdevice');
+    const on = openShell('pair-qdevice');
     on.simulation.apply({ kind: 'shell.open', session: 'small', host: 'PMX1', columns: 80, rows: 10 });
     for (const name of Object.keys(topicPages)) {
       expect(on.run('small', `man ${name}`).mode, name).not.toBe('prompt');
-      on.press('small', 'ctrl-c');
+      on.pressKey('small', 'ctrl-c');
       expect(on.run('small', `man -P cat ${name}`), name).toMatchObject({ mode: 'prompt', exitCode: 0 });
     }
   });
 
   it('stays within the width of the terminal', () => {
-    const on = new Console('pair');
-    on.simulation.apply({ kind: 'shell.resize', session: 'PMX1', columns: 60, rows: 500 });
+    const on = openShell('pair');
+    on.simulation.apply({ kind: 'shell.open', session: 'PMX1', host: 'PMX1', columns: 60, rows: 500 });
     const { text } = on.run('PMX1', 'man systemctl');
     expect(Math.max(...text.split('\n').map((line) => line.length))).toBeLessThanOrEqual(60);
     expect(text).toMatch(/^SYSTEMCTL\(1\) +Manual +SYSTEMCTL\(1\)\n/);
@@ -186,18 +186,18 @@ describe('man and help', () => {
     ['man 8', "What manual page do you want from section 8?\nFor example, try 'man 8 man'.\n", 1],
     ['man -k frobnicate', `frobnicate: nothing appropriate.\n${partialNote('en')}`, 16],
   ])('%s', (line, text, exitCode) => {
-    expect(new Console('pair').run('PMX1', line)).toMatchObject({ text, exitCode });
+    expect(openShell('pair').run('PMX1', line)).toMatchObject({ text, exitCode });
   });
 
   it('finds pages by keyword', () => {
-    expect(new Console('pair').run('PMX1', 'man -k quorum').text).toMatch(/^corosync-quorumtool \(\d\)/m);
-    expect(new Console('pair').run('PMX1', 'man -f ping').text).toBe(
+    expect(openShell('pair').run('PMX1', 'man -k quorum').text).toMatch(/^corosync-quorumtool \(\d\)/m);
+    expect(openShell('pair').run('PMX1', 'man -f ping').text).toBe(
       'ping (8)             - check whether an address answers, and how fast\n',
     );
   });
 
   it("help lists this host's commands in the language of the page", () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     const node = on.run('PMX1', 'help --all').text;
     expect(node).toMatch(/^ {2}pvecm +Create a cluster/m);
     expect(on.run('zeuge', 'help --all').text).not.toMatch(/^ {2}pvecm/m);

@@ -2,17 +2,17 @@
 import { describe, expect, it } from 'vitest';
 import { manualPages } from '#shell/manual/pages.ts';
 import { topicPages } from '#shell/manual/topics.ts';
-import { Console } from './console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
 const pages = Object.entries({ ...manualPages, ...topicPages });
 
 /** Returns a manual page as one line, so that a sentence can be found wherever it wraps. */
-function read(on: Console, name: string): string {
+function read(on: Shell, name: string): string {
   return on.run('PMX1', `man -P cat ${name}`).text.replace(/\s+/g, ' ');
 }
 
 describe('every manual page', () => {
-  const on = new Console('pair');
+  const on = openShell('pair');
 
   it('refers only to pages that exist, in the right section', () => {
     for (const reference of new Set(pages.flatMap(([, page]) => page.seeAlso ?? []))) {
@@ -29,19 +29,19 @@ describe('every manual page', () => {
 
 describe('statements in manual pages', () => {
   it('zpool-attach and zpool-remove show commands that can be typed', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(read(on, 'zpool-attach')).toContain('SYNOPSIS zpool attach [');
     expect(read(on, 'zpool-remove')).toContain('SYNOPSIS zpool remove [');
   });
 
   it('grep -c counts lines, not matches', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', 'echo a a | grep -c a').text).toBe('1\n');
     expect(read(on, 'grep')).toContain('number of matching lines');
   });
 
   it('mkfs.ext4 asks only if the device has a file system', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(read(on, 'mkfs.ext4')).toContain('if the device already contains a file system');
     expect(on.run('PMX1', 'mkfs.ext4 -q /dev/sdb').mode).toBe('prompt');
     expect(on.run('PMX1', 'mkfs.ext4 -q /dev/sdb').mode).toBe('question');
@@ -49,11 +49,11 @@ describe('statements in manual pages', () => {
 
   it('the example of awk prints user names', () => {
     const [line = ''] = manualPages.awk?.examples?.[0] ?? [];
-    expect(new Console('pair-qdevice').run('PMX1', line).text).toMatch(/^root\ndaemon\n/);
+    expect(openShell('pair-qdevice').run('PMX1', line).text).toMatch(/^root\ndaemon\n/);
   });
 
   it('pve-cluster restarts after KILL, but not after TERM', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(read(on, 'pkill')).toContain('restarts some services, such as pve-cluster');
     const stateAfter = (signal: string) =>
       on.run('PMX1', `pkill -${signal} -x pmxcfs; sleep 5; systemctl is-active pve-cluster`).text;
@@ -61,7 +61,7 @@ describe('statements in manual pages', () => {
   });
 
   it('halt switches the host off', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(read(on, 'halt')).toContain('In the simulator, halt switches the host off');
     on.run('PMX2', 'halt');
     on.advance(20_000);
@@ -69,20 +69,20 @@ describe('statements in manual pages', () => {
   });
 
   it('help lists every program only with --all', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(read(on, 'help')).toContain('--all List every program');
     expect(on.run('PMX1', 'help').text).not.toContain('awk');
     expect(on.run('PMX1', 'help --all').text).toContain('awk');
   });
 
   it('update-initramfs does not claim that a node with a ZFS root uses LVM', () => {
-    const on = new Console('pair-zfs-root');
+    const on = openShell('pair-zfs-root');
     expect(on.run('PMX1', 'findmnt -n /').text).toContain('zfs');
     expect(read(on, 'update-initramfs')).not.toContain('root file system is on LVM');
   });
 
   it('has the facts that the lab on checking claims looks up', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(topicPages['zpool-attach']?.description[1]).toContain('from OpenZFS 2.3 on');
     expect(read(on, 'corosync-qdevice')).toMatch(/ffsplit.*lowest node ID.*tie_breaker/);
   });
@@ -90,7 +90,7 @@ describe('statements in manual pages', () => {
 
 describe('--help of a GNU program', () => {
   it('states the purpose and shows which options take a value', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', 'awk --help').text).toContain(
       'Process text field by field.\n\nOptions:\n  -F VALUE\n  -f, --file=VALUE\n',
     );

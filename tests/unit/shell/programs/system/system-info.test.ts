@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from './console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 describe('top', () => {
   it('agrees with ps and free, and lists the busiest process first', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     const { text } = on.run('PMX1', 'top -b -n1');
     const [head = '', tasks = '', , memory = '', swap = ''] = text.split('\n');
     expect(head).toMatch(/^top - 09:00:00 up 3 min, {2}1 user, {2}load average: /);
@@ -22,9 +22,9 @@ describe('top', () => {
   });
 
   it('runs until interrupted, or for the given number of iterations', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'top', 7_000);
-    expect(on.press('PMX1', 'ctrl-c')).toMatchObject({ exitCode: 0 });
+    expect(on.pressKey('PMX1', 'ctrl-c')).toMatchObject({ exitCode: 0 });
     on.run('PMX1', 'top', 7_000);
     expect(on.run('PMX1', 'q')).toMatchObject({ exitCode: 0, mode: 'prompt' });
     expect(on.run('PMX1', 'top -b -n3 -d2 | grep -c ^top').text).toBe('3\n');
@@ -34,7 +34,7 @@ describe('top', () => {
 
 describe('dmesg', () => {
   it('shows what the kernel wrote to the journal in this boot', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.fault({ kind: 'unplug', host: 'PMX1', nic: 'eno2' });
     on.advance(5_000);
     const lines = on.run('PMX1', 'dmesg').text.trim().split('\n');
@@ -50,7 +50,7 @@ describe('dmesg', () => {
 
 describe('hostnamectl', () => {
   it("shows the host's details, and changes its hostname", () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     const { text } = on.run('PMX1', 'hostnamectl');
     expect(text).toMatch(/^ Static hostname: PMX1\n/);
     expect(text).toContain('\nOperating System: Debian GNU/Linux 13 (trixie)\n          Kernel: Linux 7.0');

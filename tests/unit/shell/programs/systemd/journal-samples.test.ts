@@ -41,15 +41,15 @@ function expectInOrder(journal: string, sample: string): void {
 }
 
 it('logs the loss of a node during a write, and its return', () => {
-  const { shown, fault, wait } = referenceCluster({ nodes: 2 });
+  const { run, fault, advance } = referenceCluster({ nodes: 2 });
   const journal = (since: string) =>
-    shown(`journalctl -u corosync -u pve-cluster --no-pager --since ${since}`);
+    run('pve1', `journalctl -u corosync -u pve-cluster --no-pager --since ${since}`).text;
   fault({ kind: 'power-off', host: 'pve2' });
-  wait(3500);
-  shown('echo x > /etc/pve/x');
-  wait(20_000);
+  advance(3500);
+  run('pve1', 'echo x > /etc/pve/x').text;
+  advance(20_000);
   expectInOrder(journal('10:15:31'), LOSS);
   fault({ kind: 'power-on', host: 'pve2' });
-  wait(120_000);
+  advance(120_000);
   expectInOrder(journal('10:16:00'), RETURN);
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const LINE = /^[A-Z][a-z]{2} \d\d \d\d:\d\d:\d\d PMX1 [\w-]+(\[\d+\])?: /;
 
@@ -9,7 +9,7 @@ function lines(text: string): string[] {
 
 describe('journalctl', () => {
   it('prints the log of this host, oldest first', () => {
-    const shown = lines(new Console('pair').run('PMX1', 'journalctl --no-pager').text);
+    const shown = lines(openShell('pair').run('PMX1', 'journalctl --no-pager').text);
     expect(shown.length).toBeGreaterThan(40);
     expect(shown.every((line) => LINE.test(line))).toBe(true);
     expect(shown[0]).toContain('kernel: Linux version');
@@ -17,7 +17,7 @@ describe('journalctl', () => {
   });
 
   it('filters by unit, limits the count and reverses the order', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     const unit = lines(on.run('PMX1', 'journalctl -u corosync').text);
     expect(unit.every((line) => /corosync/.test(line))).toBe(true);
     expect(lines(on.run('PMX1', 'journalctl -u corosync -n 3').text)).toEqual(unit.slice(-3));
@@ -28,7 +28,7 @@ describe('journalctl', () => {
   });
 
   it('filters by priority, text, process and kernel', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', 'journalctl -p crit -n 1').text).toContain("crit: can't initialize service");
     expect(lines(on.run('PMX1', 'journalctl -g "new membership"').text)).not.toHaveLength(0);
     const pid = on.world.os.PMX1?.units.corosync?.pid;
@@ -40,7 +40,7 @@ describe('journalctl', () => {
   });
 
   it('filters by time', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.advance(60_000);
     on.run('PMX1', 'systemctl restart cron');
     const late = lines(on.run('PMX1', 'journalctl --since "30 s ago"').text);
@@ -52,7 +52,7 @@ describe('journalctl', () => {
   });
 
   it('writes in several formats', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     const call = (format: string) => on.run('PMX1', `journalctl -u corosync -n 1 -o ${format}`).text;
     expect(call('short-iso')).toMatch(/^2026-03-02T08:57:\d\d\+01:00 PMX1 corosync\[\d+\]: {3}\[MAIN {2}\] /);
     expect(call('short-precise')).toMatch(/^Mar 02 08:57:\d\d\.\d{6} PMX1 /);
@@ -61,7 +61,7 @@ describe('journalctl', () => {
   });
 
   it('marks each boot, and selects the log of an earlier one', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.fault({ kind: 'reset', host: 'PMX1' });
     on.advance(60_000);
     on.open('PMX1');
@@ -75,7 +75,7 @@ describe('journalctl', () => {
   });
 
   it('follows a unit until Ctrl-C', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'journalctl -n 0 -fu corosync', 1_000);
     expect(on.shown('PMX1')).not.toContain('corosync[');
     on.fault({ kind: 'power-off', host: 'PMX2' });
@@ -85,7 +85,7 @@ describe('journalctl', () => {
       'This node is within the non-primary component and will NOT provide any services.',
     );
     expect(shown).not.toContain('pmxcfs[');
-    expect(on.press('PMX1', 'ctrl-c')).toMatchObject({ exitCode: 130, mode: 'prompt' });
+    expect(on.pressKey('PMX1', 'ctrl-c')).toMatchObject({ exitCode: 130, mode: 'prompt' });
   });
 
   it.each([
@@ -101,6 +101,6 @@ describe('journalctl', () => {
     ['journalctl -o verbose', 'journalctl --output=verbose: not simulated yet\n', 1],
     ['journalctl --lines=foo', "Failed to parse lines 'foo'\n", 1],
   ])('%s', (line, text, exitCode) => {
-    expect(new Console('pair').run('PMX1', line)).toMatchObject({ text, exitCode });
+    expect(openShell('pair').run('PMX1', line)).toMatchObject({ text, exitCode });
   });
 });

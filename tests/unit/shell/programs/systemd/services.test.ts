@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 describe('systemctl status', () => {
   it('shows a running unit with its process and last log lines', () => {
-    const { text, exitCode } = new Console('pair').run('PMX1', 'systemctl status corosync');
+    const { text, exitCode } = openShell('pair').run('PMX1', 'systemctl status corosync');
     const lines = text.split('\n');
     expect(exitCode).toBe(0);
     expect(lines[0]).toBe('● corosync.service - Corosync Cluster Engine');
@@ -22,7 +22,7 @@ describe('systemctl status', () => {
   });
 
   it('says which condition kept a unit from starting', () => {
-    const { text, exitCode } = new Console('empty-pair').run('PMX1', 'systemctl status corosync.service');
+    const { text, exitCode } = openShell('empty-pair').run('PMX1', 'systemctl status corosync.service');
     expect(exitCode).toBe(3);
     expect(text).toMatch(
       /^○ corosync\.service - .*\n.*\n {5}Active: inactive \(dead\)\n {2}Condition: start condition unmet at Mon 2026/,
@@ -31,7 +31,7 @@ describe('systemctl status', () => {
   });
 
   it('distinguishes a killed unit from a stopped one', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.advance(5_000);
     on.run('PMX1', 'systemctl kill -s KILL corosync; systemctl stop cron');
     const killed = on.run('PMX1', 'systemctl status corosync');
@@ -45,7 +45,7 @@ describe('systemctl status', () => {
   });
 
   it('shows several units, patterns and the system, and exits with 4 for an unknown unit', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     const { text, exitCode } = on.run('PMX1', 'systemctl status cron foo');
     expect(text).toMatch(/^● cron\.service/);
     expect(text).toContain('Unit foo.service could not be found.\n');
@@ -59,7 +59,7 @@ describe('systemctl status', () => {
 
 describe('systemctl start, stop, restart', () => {
   it('stops and starts corosync, which the other node notices', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     const pid = on.world.os.PMX2?.units.corosync?.pid;
     expect(on.run('PMX2', 'systemctl stop corosync')).toMatchObject({ text: '', exitCode: 0 });
     expect(on.run('PMX2', 'systemctl is-active corosync')).toMatchObject({ text: 'inactive\n', exitCode: 3 });
@@ -72,7 +72,7 @@ describe('systemctl start, stop, restart', () => {
   });
 
   it('reports a unit that fails at once', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', ['systemctl stop corosync', 'echo rubbish > /etc/corosync/corosync.conf']);
     const { text, exitCode } = on.run('PMX1', 'systemctl start corosync');
     expect(exitCode).toBe(1);
@@ -88,7 +88,7 @@ describe('systemctl start, stop, restart', () => {
   });
 
   it('skips a unit whose condition is not met, without an error', () => {
-    const on = new Console('empty-pair');
+    const on = openShell('empty-pair');
     expect(on.run('PMX1', 'systemctl start corosync')).toMatchObject({ text: '', exitCode: 0 });
     expect(on.world.os.PMX1?.units.corosync?.active).toBe('inactive');
   });
@@ -109,11 +109,11 @@ describe('systemctl start, stop, restart', () => {
     ['systemctl try-restart corosync', '', 0],
     ['systemctl daemon-reload', '', 0],
   ])('%s', (line, text, exitCode) => {
-    expect(new Console('empty-pair').run('PMX1', line)).toMatchObject({ text, exitCode });
+    expect(openShell('empty-pair').run('PMX1', line)).toMatchObject({ text, exitCode });
   });
 
   it('refuses to reload a unit that does not support it', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', 'systemctl reload pveproxy').exitCode).toBe(0);
     const { text, exitCode } = on.run('PMX1', 'systemctl reload corosync');
     expect(text).toContain('Job type reload is not applicable for unit corosync.service.');
@@ -123,7 +123,7 @@ describe('systemctl start, stop, restart', () => {
 
 describe('systemctl enable, disable, mask', () => {
   it('decides what starts at the next boot', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', 'systemctl disable --now cron').text).toBe(
       "Removed '/etc/systemd/system/multi-user.target.wants/cron.service'.\n",
     );
@@ -141,7 +141,7 @@ describe('systemctl enable, disable, mask', () => {
   });
 
   it('makes a unit impossible to start, and possible again', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', 'systemctl mask --now cron').text).toBe(
       "Created symlink '/etc/systemd/system/cron.service' → '/dev/null'.\n",
     );
@@ -163,7 +163,7 @@ describe('systemctl enable, disable, mask', () => {
   it.each(['systemctl mask --now corosync', 'ln -s /dev/null /etc/systemd/system/corosync.service'])(
     'starts neither the unit nor what requires it at boot after `%s`',
     (line) => {
-      const on = new Console('pair-qdevice');
+      const on = openShell('pair-qdevice');
       on.run('PMX1', line);
       on.fault({ kind: 'reset', host: 'PMX1' });
       on.advance(120_000);
@@ -175,7 +175,7 @@ describe('systemctl enable, disable, mask', () => {
   );
 
   it.each(['start', 'restart'])('refuses to %s a unit that requires a masked one', (verb) => {
-    const on = new Console('pair-qdevice');
+    const on = openShell('pair-qdevice');
     on.run('PMX1', 'systemctl mask --now corosync');
     expect(on.run('PMX1', `systemctl ${verb} corosync-qdevice`)).toMatchObject({
       text: `Failed to ${verb} corosync-qdevice.service: Unit corosync.service is masked.\n`,
@@ -185,7 +185,7 @@ describe('systemctl enable, disable, mask', () => {
   });
 
   it('does not restart a masked unit after a crash', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'systemctl mask pve-cluster');
     on.fault({ kind: 'kill-unit', host: 'PMX1', unit: 'pve-cluster' });
     on.advance(10_000);
@@ -193,7 +193,7 @@ describe('systemctl enable, disable, mask', () => {
   });
 
   it('does not keep the program of a masked unit from being run by hand', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'systemctl mask --now corosync; corosync -f &');
     on.advance(20_000);
     expect(on.run('PMX1', 'pvecm status').text).toMatch(/Quorate: +Yes/);
@@ -202,7 +202,7 @@ describe('systemctl enable, disable, mask', () => {
 
 describe('systemctl lists', () => {
   it('shows active units, with --all the others too', () => {
-    const on = new Console('empty-pair');
+    const on = openShell('empty-pair');
     const { text } = on.run('PMX1', 'systemctl list-units --type=service');
     expect(text).toMatch(/^ {2}UNIT +LOAD +ACTIVE +SUB +DESCRIPTION\n/);
     expect(text).toMatch(/^ {2}networking\.service +loaded active exited +Network initialization$/m);
@@ -219,7 +219,7 @@ describe('systemctl lists', () => {
   });
 
   it('stopping pve-cluster unmounts /etc/pve, as df shows', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', 'df /etc/pve | tail -1').text).toMatch(/^\/dev\/fuse .* \/etc\/pve\n$/);
     on.run('PMX1', 'systemctl stop pve-cluster');
     expect(on.run('PMX1', 'df /etc/pve | tail -1').text).toMatch(/^\/dev\/mapper\/pve-root .* \/\n$/);
@@ -229,7 +229,7 @@ describe('systemctl lists', () => {
   });
 
   it('lists unit files with state and preset', () => {
-    const { text } = new Console('pair-qdevice').run('PMX1', "systemctl list-unit-files 'corosync*'");
+    const { text } = openShell('pair-qdevice').run('PMX1', "systemctl list-unit-files 'corosync*'");
     expect(text).toBe(
       'UNIT FILE                STATE   PRESET \ncorosync-qdevice.service enabled enabled\n' +
         'corosync.service         enabled enabled\n\n2 unit files listed.\n',
@@ -237,7 +237,7 @@ describe('systemctl lists', () => {
   });
 
   it('shows properties and the unit file', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', 'systemctl show -p ActiveState --value corosync').text).toBe('active\n');
     expect(on.run('PMX1', 'systemctl show foo').text).toContain('LoadState=not-found\n');
     expect(on.run('PMX1', 'systemctl cat corosync').text).toContain(
@@ -248,7 +248,7 @@ describe('systemctl lists', () => {
 
 describe('service', () => {
   it('delegates to systemctl', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', 'service cron stop').exitCode).toBe(0);
     expect(on.world.os.PMX1?.units.cron?.active).toBe('inactive');
     expect(on.run('PMX1', 'service cron status').exitCode).toBe(3);

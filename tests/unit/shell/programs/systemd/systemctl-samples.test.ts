@@ -20,9 +20,11 @@ it.each([
   ['8.4', '/lib/systemd/system/corosync.service; enabled; preset: enabled'],
   ['9.2', '/usr/lib/systemd/system/corosync.service; enabled; preset: enabled'],
 ] as const)('prints the status header of Proxmox VE %s', (release, loaded) => {
-  const { shown } = referenceCluster({ nodes: 2, release });
-  const status = shown('systemctl status corosync --no-pager').replace(/ Invocation: .*\n/, '');
+  const { run } = referenceCluster({ nodes: 2, release });
+  const status = run('pve1', 'systemctl status corosync --no-pager').text.replace(/ Invocation: .*\n/, '');
   const sample = STATUS.replace(/\(\/.*\)/, `(${loaded})`);
   expect(maskVolatileValues(status).startsWith(maskVolatileValues(sample))).toBe(true);
-  expect(shown('systemctl stop corosync; systemctl status corosync > /dev/null; echo $?')).toBe('3\n');
+  expect(run('pve1', 'systemctl stop corosync; systemctl status corosync > /dev/null; echo $?').text).toBe(
+    '3\n',
+  );
 });

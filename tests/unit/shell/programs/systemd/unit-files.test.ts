@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 describe('unit files', () => {
   it.each(['watchdog-mux', 'systemd-journald', 'systemd-udevd', 'systemd-logind'])('%s is static', (unit) => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', `systemctl is-enabled ${unit}`)).toMatchObject({ text: 'static\n', exitCode: 0 });
     expect(on.run('PMX1', `systemctl status ${unit} | head -2`).text).toContain(`${unit}.service; static)\n`);
     expect(on.run('PMX1', 'systemctl list-unit-files --state=static').text).toMatch(
@@ -14,7 +14,7 @@ describe('unit files', () => {
   });
 
   it('shows a static unit as masked until it is unmasked', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     expect(on.run('PMX1', 'systemctl mask watchdog-mux; systemctl is-enabled watchdog-mux').text).toMatch(
       /\nmasked\n$/,
     );
@@ -24,13 +24,13 @@ describe('unit files', () => {
   });
 
   it('links a unit into its own target and under its alias', () => {
-    expect(new Console('pair').run('PMX1', 'systemctl disable zfs-zed').text).toContain(
+    expect(openShell('pair').run('PMX1', 'systemctl disable zfs-zed').text).toContain(
       "disable zfs-zed\nRemoved '/etc/systemd/system/zed.service'.\nRemoved '/etc/systemd/system/zfs.target.wants/zfs-zed.service'.\n",
     );
   });
 
   it('enables OSDs at run time, and lists only their template', () => {
-    const on = new Console('trio-ceph');
+    const on = openShell('trio-ceph');
     expect(on.run('PMX1', 'systemctl is-enabled ceph-osd@0').text).toBe('enabled-runtime\n');
     expect(on.run('PMX1', "systemctl list-unit-files --no-legend 'ceph-osd*'").text).toBe(
       'ceph-osd@.service indirect enabled\n',
@@ -44,7 +44,7 @@ describe('unit files', () => {
     ['is-enabled missing ssh', 0],
     ['list-unit-files missing', 1],
   ])('"%s" ends with %i while cron is disabled', (words, exitCode) => {
-    expect(new Console('pair').run('PMX1', `systemctl disable cron; systemctl ${words}`).exitCode).toBe(
+    expect(openShell('pair').run('PMX1', `systemctl disable cron; systemctl ${words}`).exitCode).toBe(
       exitCode,
     );
   });

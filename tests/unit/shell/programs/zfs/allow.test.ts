@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
-function withDatasets(): Console {
-  const on = new Console('pair');
+function withDatasets(): Shell {
+  const on = openShell('pair');
   on.run('PMX1', 'zpool create tank mirror sda sdb; zfs create -p tank/a/b');
   return on;
 }
 
-const run = (on: Console, line: string) => on.run('PMX1', line).text;
+const run = (on: Shell, line: string) => on.run('PMX1', line).text;
 const HEADING = (name: string) => `${`---- Permissions on ${name} `.padEnd(70, '-')}\n`;
 
 describe('zfs allow', () => {

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
 const MODIFIED =
   'cannot receive incremental stream: destination tank/copy has been modified\nsince most recent snapshot\n';
 
 /** Creates a dataset and a received copy, with one more snapshot left to send. */
-function withCopy(options = ''): Console {
-  const on = new Console('pair');
+function withCopy(options = ''): Shell {
+  const on = openShell('pair');
   on.run('PMX1', `zpool create ${options} tank mirror sda sdb; zfs create tank/fs; echo 1 > /tank/fs/a`);
   on.run('PMX1', 'zfs snapshot tank/fs@1; zfs send tank/fs@1 | zfs recv tank/copy; zfs snapshot tank/fs@2');
   return on;
 }
 
-const sendIncrement = (on: Console) => on.run('PMX1', 'zfs send -i @1 tank/fs@2 | zfs recv tank/copy');
+const sendIncrement = (on: Shell) => on.run('PMX1', 'zfs send -i @1 tank/fs@2 | zfs recv tank/copy');
 
 describe('atime', () => {
   it.each(['ls /tank/copy', 'cat /tank/copy/a'])(

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 describe('the property value auto', () => {
-  const on = new Console('pair');
+  const on = openShell('pair');
   const run = (line: string) => on.run('PMX1', line).text;
   const stored = (property: string, name: string) => run(`zfs get -Hpo value ${property} ${name}`).trim();
   run('zpool create tank mirror sda sdb; zfs create tank/fs; zfs create -V 64M tank/thick');

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 it.each([
   ['a shell', "sh -c 'cd /tank/vms; exec sleep 4' &"],
@@ -8,7 +8,7 @@ it.each([
 ])(
   'a pool cannot be exported while %s in the background has its working directory there',
   (_who, command) => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'zpool create tank sda; zfs create tank/vms');
     const busy = on.run('PMX1', `${command} sleep 0.5; zpool export tank`);
     expect(busy).toMatchObject({ exitCode: 1 });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 function listed(columns: string): readonly string[] {
-  const on = new Console('pair');
+  const on = openShell('pair');
   on.run('PMX1', 'zpool create data sda; zfs snapshot data@a');
   return on.run('PMX1', `zfs list -o ${columns} data`).text.split('\n');
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { blockSpaceRange } from '#simulator/zfs/blocks/damage.ts';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const MIB = 1024 * 1024;
 
@@ -9,7 +9,7 @@ it('blocks begin 4 MiB into a device, after two labels and the boot area', () =>
 });
 
 it('a checksum event names the block that was overwritten', () => {
-  const on = new Console('pair');
+  const on = openShell('pair');
   const run = (line: string) => on.run('PMX1', line).text;
   run('truncate -s 256M /root/a /root/b; zpool create tank mirror /root/a /root/b');
   run('dd if=/dev/urandom of=/tank/file bs=1M count=64; sync');

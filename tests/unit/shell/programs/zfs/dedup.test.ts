@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
 const MIB = 2 ** 20;
 
-function withDedup(options = '-O compression=off'): Console {
-  const on = new Console('pair');
+function withDedup(options = '-O compression=off'): Shell {
+  const on = openShell('pair');
   on.run('PMX1', `zpool create -o ashift=12 ${options} -O dedup=on tank mirror sda sdb`);
   on.run(
     'PMX1',
@@ -14,12 +14,12 @@ function withDedup(options = '-O compression=off'): Console {
   return on;
 }
 
-const run = (on: Console, line: string) => on.run('PMX1', line).text;
-const number = (on: Console, line: string) => Number(run(on, line).trim());
-const ratio = (on: Console) => run(on, 'zpool sync; zpool list -Hpo dedup tank').trim();
-const allocated = (on: Console) => number(on, 'zpool list -Hpo alloc tank');
+const run = (on: Shell, line: string) => on.run('PMX1', line).text;
+const number = (on: Shell, line: string) => Number(run(on, line).trim());
+const ratio = (on: Shell) => run(on, 'zpool sync; zpool list -Hpo dedup tank').trim();
+const allocated = (on: Shell) => number(on, 'zpool list -Hpo alloc tank');
 /** Rows of the histogram, without the heading. */
-const table = (on: Console) => {
+const table = (on: Shell) => {
   const [, rows = ''] = run(on, 'zpool status -D tank').split('   -----\n');
   return rows.split('\n').filter(Boolean);
 };
@@ -129,7 +129,7 @@ describe('dedup=on', () => {
 });
 
 it('lets more be written to a pool than it has space for', () => {
-  const on = new Console('pair');
+  const on = openShell('pair');
   on.run('PMX1', 'truncate -s 1G /root/disk; zpool create -O compression=off -O dedup=on tank /root/disk');
   on.run('PMX1', 'dd if=/dev/urandom of=/root/big bs=1M count=400');
   for (const name of ['a', 'b', 'c', 'd']) {

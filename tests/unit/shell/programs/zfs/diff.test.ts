@@ -1,14 +1,14 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
-function withSnapshot(before = 'mkdir /tank/d; echo 1 > /tank/a; echo 2 > /tank/d/b'): Console {
-  const on = new Console('pair');
+function withSnapshot(before = 'mkdir /tank/d; echo 1 > /tank/a; echo 2 > /tank/d/b'): Shell {
+  const on = openShell('pair');
   on.run('PMX1', `zpool create tank mirror sda sdb; ${before}; zfs snapshot tank@s1`);
   return on;
 }
 
-const diff = (on: Console, args: string) => on.run('PMX1', `zfs diff ${args}`);
+const diff = (on: Shell, args: string) => on.run('PMX1', `zfs diff ${args}`);
 
 describe('zfs diff', () => {
   it('lists modified, renamed, removed and added files in object number order', () => {
@@ -81,7 +81,7 @@ describe('zfs diff', () => {
       name.map((file) => `rm -f /tank/${file}`),
       name.map((file) => `echo x >> /tank/${file}`),
     );
-    const list = (on: Console) => on.run('PMX1', 'ls -1 /tank').text.split('\n').filter(Boolean);
+    const list = (on: Shell) => on.run('PMX1', 'ls -1 /tank').text.split('\n').filter(Boolean);
     const run = (before: readonly string[], after: readonly string[]) => {
       const on = withSnapshot(`true; ${before.join('; ')}`);
       const names = new Set(list(on));

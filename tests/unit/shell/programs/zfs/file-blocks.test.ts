@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 it("includes indirect blocks in a file's block count, with fewer for a file of zeros", () => {
-  const on = new Console('pair');
+  const on = openShell('pair');
   on.run('PMX1', 'zpool create -o ashift=12 -O compression=off tank mirror sda sdb');
   on.run(
     'PMX1',

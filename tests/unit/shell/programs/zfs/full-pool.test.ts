@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { StoredObject } from '#simulator/zfs/blocks/types.ts';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
 /** A pool on files of 1 GiB. */
-function smallPool(vdevs: string, options = ''): Console {
-  const on = new Console('pair');
+function smallPool(vdevs: string, options = ''): Shell {
+  const on = openShell('pair');
   on.run('PMX1', 'truncate -s 1G /root/d1 /root/d2 /root/d3 /root/d4');
   expect(on.run('PMX1', `zpool create ${options} -O compression=off tank ${vdevs}`)).toMatchObject({
     exitCode: 0,
@@ -12,7 +12,7 @@ function smallPool(vdevs: string, options = ''): Console {
   return on;
 }
 
-function poolOf(on: Console) {
+function poolOf(on: Shell) {
   const pool = Object.values(on.world.zfs.PMX1?.pools ?? {}).find(({ name }) => name === 'tank');
   if (!pool) throw new Error('no pool');
   return pool;
@@ -21,7 +21,7 @@ function poolOf(on: Console) {
 const blocksOf = ({ runs }: StoredObject) => runs.reduce((sum, { count }) => sum + count, 0);
 
 /** Asserts that all dirty data can be synced and that the pool has not allocated more than its size. */
-function expectNothingLost(on: Console): void {
+function expectNothingLost(on: Shell): void {
   on.run('PMX1', 'zpool sync');
   for (const { head } of Object.values(poolOf(on).content.datasets)) {
     for (const object of Object.values(head.objects)) expect(object.dirty).toEqual([]);

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
 const MOUNTED = "zfs mount | grep -o '^tank/[a-z/]*' | tr '\\n' ' '";
 
-function poolWithKey(): Console {
-  const on = new Console('pair');
+function poolWithKey(): Shell {
+  const on = openShell('pair');
   on.run('PMX1', 'echo -n correct-horse > /root/key; zpool create tank sda');
   on.run(
     'PMX1',

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
-function withFiles(): Console {
-  const on = new Console('pair');
+function withFiles(): Shell {
+  const on = openShell('pair');
   on.run('PMX1', 'zpool create -o ashift=12 -O compression=off tank mirror sda sdb; zfs create tank/d');
   on.run('PMX1', 'dd if=/dev/urandom of=/tank/d/a bs=1M count=8; zpool sync');
   return on;
 }
 
-const run = (on: Console, line: string) => on.run('PMX1', line).text;
+const run = (on: Shell, line: string) => on.run('PMX1', line).text;
 
 describe('zfs userspace', () => {
   it('sums the blocks used by the files of each owner', () => {

@@ -1,12 +1,11 @@
 /** What the guides on a failed disk and a full pool rely on, as OpenZFS 2.4 behaves. */
 import { describe, it } from 'vitest';
-import { play } from '../../damage/play.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const POOL = 'PMX1# zpool create depot mirror sda sdb; zfs create depot/mail';
 
 it('a faulted disk returns with zpool clear, but not with zpool online or a scrub', () => {
-  play(
-    'pair',
+  openShell('pair').play(
     POOL,
     `PMX1# dd if=/dev/urandom of=/depot/mail/box bs=1M count=700; zpool sync
     @ fault disk-errors PMX1 sda 100 100
@@ -27,8 +26,7 @@ it('a faulted disk returns with zpool clear, but not with zpool online or a scru
 });
 
 it('du -x stays on the file system of each operand, and lists a file once', () => {
-  play(
-    'pair',
+  openShell('pair').play(
     POOL,
     `PMX1# touch /depot/own /depot/mail/box; du -ax /depot
     => /depot/own
@@ -43,8 +41,7 @@ it('du -x stays on the file system of each operand, and lists a file once', () =
 });
 
 it('data in two snapshots counts for neither, but for their range and for the last one left', () => {
-  play(
-    'pair',
+  openShell('pair').play(
     POOL,
     `PMX1# dd if=/dev/urandom of=/depot/mail/box bs=1M count=300
     PMX1# zfs snapshot depot/mail@may; zfs snapshot depot/mail@june
@@ -69,8 +66,7 @@ describe('on a full pool', () => {
     @ fill-pool PMX1 depot`;
 
   it('a reservation is not in USEDREFRESERV, and only its own property releases it', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       POOL,
       FULL,
       `PMX1# zfs list -H -o usedrefreserv,reservation depot/spare
@@ -83,8 +79,7 @@ describe('on a full pool', () => {
   });
 
   it('truncate reports a failure although it empties the file', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       POOL,
       FULL,
       `PMX1# truncate -c -s 0 /depot/mail/log; echo "exit $?"
@@ -100,8 +95,7 @@ describe('on a full pool', () => {
   });
 
   it('dd can still replace a file with a smaller one', () => {
-    play(
-      'pair',
+    openShell('pair').play(
       POOL,
       FULL,
       `PMX1# dd if=/dev/urandom of=/depot/mail/log bs=1M count=4; echo "exit $?"

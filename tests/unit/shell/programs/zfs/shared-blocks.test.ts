@@ -2,21 +2,21 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clonedSpace } from '#simulator/zfs/space/cloned-space.ts';
 import { testSeed } from '../../../../seed.ts';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
-function poolWithFile(create = 'zpool create tank mirror sda sdb', mib = 8): Console {
-  const on = new Console('pair');
+function poolWithFile(create = 'zpool create tank mirror sda sdb', mib = 8): Shell {
+  const on = openShell('pair');
   on.run('PMX1', create);
   on.run('PMX1', `dd if=/dev/urandom of=/tank/a bs=1M count=${mib}`);
   on.run('PMX1', 'zpool sync');
   return on;
 }
 
-function number(on: Console, line: string): number {
+function number(on: Shell, line: string): number {
   return Number(on.run('PMX1', line).text.trim());
 }
 
-const allocated = (on: Console) => number(on, 'zpool list -Hpo alloc tank');
+const allocated = (on: Shell) => number(on, 'zpool list -Hpo alloc tank');
 
 describe('cp within a pool', () => {
   it('clones the blocks, so that the copy uses no extra space', () => {
@@ -32,7 +32,7 @@ describe('cp within a pool', () => {
   });
 
   it('syncs the source before cloning it', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'zpool create tank mirror sda sdb; echo hello > /tank/a; cp /tank/a /tank/b');
     expect(on.run('PMX1', 'cat /tank/b').text).toBe('hello\n');
     on.fault({ kind: 'reset', host: 'PMX1' });
@@ -126,7 +126,7 @@ describe('zfs rewrite', () => {
   });
 
   it('fails when there is no space for the new blocks beside the old ones', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'truncate -s 256M /root/disk.img; zpool create -O compression=off tank /root/disk.img');
     on.run('PMX1', 'dd if=/dev/urandom of=/tank/a bs=1M count=70; zpool sync; zfs snapshot tank@old');
     const hash = on.run('PMX1', 'sha256sum /tank/a').text;

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 it.each([
   ['sync', 'kept\n'],
   [':', 'cat: /tank/a: No such file or directory\n'],
 ])('a file that was just written survives a reset only after sync (command: %s)', (command, text) => {
-  const on = new Console('pair');
+  const on = openShell('pair');
   on.run('PMX1', `zpool create tank sda; echo kept > /tank/a; ${command}`);
   on.fault({ kind: 'reset', host: 'PMX1' });
   on.advance(120_000);
@@ -15,7 +15,7 @@ it.each([
 });
 
 it('sync reports a missing file', () => {
-  const on = new Console('pair');
+  const on = openShell('pair');
   expect(on.run('PMX1', 'sync /nix')).toMatchObject({
     text: "sync: error opening '/nix': No such file or directory\n",
     exitCode: 1,

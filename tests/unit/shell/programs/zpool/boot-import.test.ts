@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
-function booted(before: string): Console {
-  const on = new Console('pair');
+function booted(before: string): Shell {
+  const on = openShell('pair');
   on.run('PMX1', `truncate -s 1G /root/d0; ${before}; sync`);
   on.fault({ kind: 'reset', host: 'PMX1' });
   on.advance(120_000);
@@ -10,8 +10,8 @@ function booted(before: string): Console {
   return on;
 }
 
-const imported = (on: Console) => on.run('PMX1', 'zpool list -Ho name').text;
-const unit = (on: Console) => on.run('PMX1', 'systemctl is-active zfs-import-cache').text;
+const imported = (on: Shell) => on.run('PMX1', 'zpool list -Ho name').text;
+const unit = (on: Shell) => on.run('PMX1', 'systemctl is-active zfs-import-cache').text;
 
 describe('after a boot', () => {
   it('the pools of the cache file are imported, and their file systems mounted', () => {
@@ -53,7 +53,7 @@ describe('after a boot', () => {
   });
 
   it('a pool without its only disk is imported only once the disk is back', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'zpool create tank sda');
     on.fault({ kind: 'power-off', host: 'PMX1' });
     on.fault({ kind: 'pull-disk', host: 'PMX1', disk: 'sda' });

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
 const FILES = 'for i in 1 2 3 4 5 6 7 8 9 10 11 12; do';
 
 /** Creates a pool of this layout with twelve files, then silently corrupts `disks`. */
-function damaged(layout: string, disks = ['sda']): Console {
-  const on = new Console('pair');
+function damaged(layout: string, disks = ['sda']): Shell {
+  const on = openShell('pair');
   on.run('PMX1', `zpool create -O compression=off tank ${layout}`);
   on.run('PMX1', `${FILES} dd if=/dev/urandom of=/tank/f$i bs=128k count=1; done; zpool sync`);
   for (const disk of disks) on.fault({ kind: 'corrupt-disk', host: 'PMX1', disk, fromMib: 0, mib: 2000 });
@@ -13,7 +13,7 @@ function damaged(layout: string, disks = ['sda']): Console {
 }
 
 const read = (upTo: number) => `${FILES} [ $i -gt ${upTo} ] || cat /tank/f$i > /dev/null; done`;
-const stateOf = (on: Console, disk: string) =>
+const stateOf = (on: Shell, disk: string) =>
   on
     .run('PMX1', 'zpool status tank')
     .text.match(new RegExp(`${disk} +(.*)`))?.[1]

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
 /** Returns the event classes from `zpool events -H`, without the common `.fs.zfs.`, and clears the events. */
-function takeEventClasses(on: Console): string[] {
+function takeEventClasses(on: Shell): string[] {
   const rows = on.run('PMX1', 'zpool events -H; zpool events -c').text.split('\n');
   return rows.flatMap((row) => row.split('\t')[1]?.replace('.fs.zfs.', ' ') ?? []);
 }
@@ -21,7 +21,7 @@ it.each<[string, ...string[]]>([
   ['zpool destroy tank', 'sysevent pool_destroy', 'sysevent config_sync'],
   ['zpool status'],
 ])('%s posts the expected events', (command, ...expected) => {
-  const on = new Console('pair');
+  const on = openShell('pair');
   on.run('PMX1', 'zpool create tank mirror sda sdb; zpool events -c');
   on.run('PMX1', command);
   expect(takeEventClasses(on)).toEqual(expected);
@@ -32,14 +32,14 @@ it.each<[string, string, ...string[]]>([
   ['zpool add tank cache sdc', 'zpool remove tank sdc', 'sysevent vdev_remove_aux', 'sysevent config_sync'],
   ['zpool add tank log sdc', 'zpool remove tank sdc', 'sysevent vdev_remove_dev', 'sysevent config_sync'],
 ])('after %s, %s posts the expected events', (before, command, ...expected) => {
-  const on = new Console('pair');
+  const on = openShell('pair');
   on.run('PMX1', `zpool create tank mirror sda sdb; ${before}; zpool events -c`);
   on.run('PMX1', command);
   expect(takeEventClasses(on)).toEqual(expected);
 });
 
 it('prints all fields of an event with -v', () => {
-  const on = new Console('pair');
+  const on = openShell('pair');
   on.run('PMX1', 'zpool create tank mirror sda sdb; zpool events -c; zpool offline tank sdb');
   const guid = (vdev: string) =>
     `0x${BigInt(on.run('PMX1', `zpool get -Ho value guid tank ${vdev}`).text.trim()).toString(16)}`;
@@ -62,7 +62,7 @@ it('prints all fields of an event with -v', () => {
 });
 
 it('posts at most twenty checksum events per device and second, naming the device', () => {
-  const on = new Console('pair');
+  const on = openShell('pair');
   on.run('PMX1', 'zpool create -O compression=off tank mirror sda sdb');
   on.run('PMX1', 'dd if=/dev/urandom of=/tank/f bs=1M count=64; zpool sync tank; zpool events -c');
   on.fault({ kind: 'corrupt-disk', host: 'PMX1', disk: 'sdb', fromMib: 0, mib: 2000 });
@@ -74,7 +74,7 @@ it('posts at most twenty checksum events per device and second, naming the devic
 });
 
 it('discards events at boot, and follows new ones with -f', () => {
-  const on = new Console('pair');
+  const on = openShell('pair');
   on.run('PMX1', 'zpool create tank sda');
   on.fault({ kind: 'reset', host: 'PMX1' });
   on.advance(120_000);

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
-function poolOn(layout: string): Console {
-  const on = new Console('pair');
+function poolOn(layout: string): Shell {
+  const on = openShell('pair');
   on.run('PMX1', `zpool create -O compression=off tank ${layout}`);
   on.run('PMX1', 'dd if=/dev/urandom of=/tank/f bs=1M count=16; zpool sync');
   return on;
 }
 
-function injectErrors(on: Console, disk: string, readPercent: number, writePercent: number): void {
+function injectErrors(on: Shell, disk: string, readPercent: number, writePercent: number): void {
   on.fault({ kind: 'disk-errors', host: 'PMX1', disk, readPercent, writePercent });
 }
 
-const statusOf = (on: Console) => on.run('PMX1', 'zpool status tank').text;
-const stateOf = (on: Console, disk: string) =>
+const statusOf = (on: Shell) => on.run('PMX1', 'zpool status tank').text;
+const stateOf = (on: Shell, disk: string) =>
   statusOf(on)
     .match(new RegExp(`${disk} +(.*)`))?.[1]
     ?.replace(/ +/g, ' ');

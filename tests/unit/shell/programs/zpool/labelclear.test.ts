@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
-function withPool(...lines: string[]): Console {
-  const on = new Console('pair');
+function withPool(...lines: string[]): Shell {
+  const on = openShell('pair');
   for (const line of lines) expect(on.run('PMX1', line).exitCode, line).toBe(0);
   return on;
 }

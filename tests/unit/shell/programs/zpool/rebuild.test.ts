@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
 const WRITE = 'dd if=/dev/urandom of=/tank/f bs=1M count=512; zpool sync';
-const statusOf = (on: Console) => on.run('PMX1', 'zpool status tank').text;
+const statusOf = (on: Shell) => on.run('PMX1', 'zpool status tank').text;
 
 describe('a sequential resilver', () => {
   it('fills a newly attached mirror member, and is followed by a scrub', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', `zpool create -O compression=off tank sda; ${WRITE}; zpool attach -s tank sda sdb`);
     expect(statusOf(on)).toMatch(/scan: resilver \(mirror-0\) in progress since .*\n\t.* scanned.* issued/);
     expect(on.run('PMX1', 'zpool scrub tank').text).toBe('cannot scrub tank: currently resilvering\n');
@@ -25,7 +25,7 @@ describe('a sequential resilver', () => {
   });
 
   it('replaces a device, and is cancelled when its target is detached', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', `zpool create -O compression=off tank mirror sda sdb; ${WRITE}`);
     on.run('PMX1', 'zpool replace -s tank sdb sdc; zpool detach tank sdc');
     expect(statusOf(on)).toMatch(/scan: resilver \(mirror-0\) canceled on/);
@@ -34,7 +34,7 @@ describe('a sequential resilver', () => {
   });
 
   it('is refused for raidz', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', 'zpool create tank raidz1 sda sdb');
     expect(on.run('PMX1', 'zpool replace -s tank sdb sdc').text).toBe(
       'cannot replace sdb with sdc: only mirror and dRAID vdevs support sequential reconstruction\n',

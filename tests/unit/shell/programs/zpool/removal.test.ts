@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 const FILES = [1, 2, 3, 4].map((number) => `/root/d${number}`).join(' ');
 
 describe('a vdev that was removed', () => {
   it('has its data moved to the next vdev', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run(
       'PMX1',
       `truncate -s 10G ${FILES}; zpool create -O compression=off tank /root/d1 /root/d2 /root/d3`,
@@ -21,7 +21,7 @@ describe('a vdev that was removed', () => {
   });
 
   it('is not listed as indirect if it was a special vdev, but its mapping uses memory', () => {
-    const on = new Console('pair');
+    const on = openShell('pair');
     on.run('PMX1', `truncate -s 1G ${FILES}; zpool create -f tank /root/d1 special /root/d2; touch /tank/f`);
     on.run('PMX1', 'zpool sync; zpool remove -w tank /root/d2');
     expect(on.run('PMX1', 'zpool list -v tank').text).not.toContain('indirect');

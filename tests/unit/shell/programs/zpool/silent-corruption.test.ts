@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { RefusedFault } from '#simulator/hardware/faults.ts';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
-function mirrorWithFile(): Console {
-  const on = new Console('pair');
+function mirrorWithFile(): Shell {
+  const on = openShell('pair');
   on.run(
     'PMX1',
     'zpool create tank mirror sda sdb && dd if=/dev/urandom of=/tank/t bs=1M count=64; zpool sync',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import * as z from 'zod/mini';
-import { TestShell } from '../../small-world.ts';
+import { smallWorldShell } from '../../small-world.ts';
 
 const vdev = z.object({
   parent: z.optional(z.string()),
@@ -12,10 +12,10 @@ const vdev = z.object({
 const report = z.object({ pools: z.record(z.string(), z.object({ vdevs: z.record(z.string(), vdev) })) });
 
 function statusOf(options: string) {
-  const typist = new TestShell();
-  typist.type('truncate -s 1100M d1 d2 d3');
-  typist.type('zpool create tank mirror /root/d1 /root/d2 /root/d3');
-  const { pools } = report.parse(JSON.parse(typist.type(`zpool status -j -p ${options} tank`)));
+  const shell = smallWorldShell();
+  shell.type('PMX1', 'truncate -s 1100M d1 d2 d3');
+  shell.type('PMX1', 'zpool create tank mirror /root/d1 /root/d2 /root/d3');
+  const { pools } = report.parse(JSON.parse(shell.type('PMX1', `zpool status -j -p ${options} tank`).text));
   return pools.tank?.vdevs ?? {};
 }
 

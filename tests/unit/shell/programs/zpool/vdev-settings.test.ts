@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { Console } from '../system/console.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 
-function pool(): Console {
-  const on = new Console('pair');
+function pool(): Shell {
+  const on = openShell('pair');
   on.run('PMX1', 'zpool create tank mirror sda sdb');
   return on;
 }
 
-const rows = (on: Console, what: string) =>
+const rows = (on: Shell, what: string) =>
   on.run('PMX1', `zpool get -H -o property,value,source ${what}`).text.split('\n').filter(Boolean);
 
 it('a vdev property applies only to its vdev and survives an export', () => {

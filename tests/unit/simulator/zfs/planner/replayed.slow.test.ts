@@ -15,27 +15,27 @@ import { leavesOf, liveTopLevels } from '#simulator/zfs/vdev/tree.ts';
 import { sandboxStart } from '#widgets/explorables/zfs/expand-pool/Details.tsx';
 import { testSeed } from '../../../../seed.ts';
 import { type Planned, planOf } from '../../../course/models/expand-pool/planned.ts';
-import { Console } from '../../../shell/programs/system/console.ts';
 import { quota } from '../../../support/quota.ts';
+import { openShell, type Shell } from '../../../support/shell.ts';
 import { requests } from './random-requests.ts';
 
 const HOST = 'PMX1';
 
-function listedBytes(shell: Console): number {
+function listedBytes(shell: Shell): number {
   const [used, available] = shell.run(HOST, 'zfs list -Hp -o used,avail tank').text.split('\t').map(Number);
   return used + available;
 }
 
-function shellWith({ next }: Planned): Console {
+function shellWith({ next }: Planned): Shell {
   const { bench, lines = [] } = sandboxStart(next);
-  const shell = new Console(zfsSandboxName('pair', bench));
+  const shell = openShell(zfsSandboxName('pair', bench));
   expect(shell.run(HOST, [...lines]).text).toBe('');
   expect(shell.run(HOST, 'zpool get -H -o value autoexpand tank').text.trim()).toBe('off');
   expect(listedBytes(shell)).toBe(shownBytes(replayGame({ ...next, moves: [] }).pool.vdevs));
   return shell;
 }
 
-function type(shell: Console, command: string): void {
+function type(shell: Shell, command: string): void {
   if (/^zpool \w+ -f/.test(command))
     expect(shell.run(HOST, command.replace('-f', '-n')).text, command).toContain("use '-f' to override");
   expect(shell.run(HOST, command), command).toMatchObject({ text: '', exitCode: 0 });
@@ -43,7 +43,7 @@ function type(shell: Console, command: string): void {
   shell.advance(10_000);
 }
 
-function actualLayout(shell: Console): string[] {
+function actualLayout(shell: Shell): string[] {
   const pool = poolByName(shell.world, HOST, 'tank');
   if (!pool) return [];
   const vdevs = liveTopLevels(pool).map(({ vdev, id, allocationClass }) => {

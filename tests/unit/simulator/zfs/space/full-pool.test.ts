@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { poolByName } from '#simulator/zfs/pool-state.ts';
 import { isFullPool } from '#simulator/zfs/space/full-pool.ts';
-import { Console } from '../../../shell/programs/system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 function pairWithPool() {
-  const terminal = new Console('pair');
+  const terminal = openShell('pair');
   const type = (line: string) => terminal.run('PMX1', line).text;
   type('zpool create tank mirror sda sdb');
   const fill = (isFull: boolean, pool = 'tank') =>

@@ -11,7 +11,7 @@ import {
 import { rackOf } from '#course/models/faults/rack.ts';
 import { describeCluster } from '#widgets/workbench/picture/model/description.ts';
 import { faultActions } from '#widgets/workbench/picture/model/index.ts';
-import { Console } from '../../../shell/programs/system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 /** Builders of the keys that identify parts in the cluster picture. */
 const host = (name: string) => `host  ${name}`;
@@ -19,7 +19,7 @@ const port = (name: string, nic: string) => `port ${name} ${nic}`;
 const disk = (name: string, device: string) => `disk ${name} ${device}`;
 
 function clusterOf(scenario: string) {
-  const terminal = new Console(scenario);
+  const terminal = openShell(scenario);
   const { world, simulation } = terminal;
   const view = () => ({ rack: rackOf(world), ...describeCluster(world, 'en') });
   const part = (key: string): Part => {

@@ -2,11 +2,11 @@
 import { describe, expect, it } from 'vitest';
 import { ROOT_PASSWORD } from '#simulator/scenarios/root-password.ts';
 import { storyView } from '#widgets/workbench/timeline/story-view.ts';
-import { Console } from '../../../shell/programs/system/console.ts';
+import { openShell } from '../../../support/shell.ts';
 
 /** `setup` runs on PMX1 before the timeline starts. */
 function open(scenario: string, setup: readonly string[] = []) {
-  const on = new Console(scenario);
+  const on = openShell(scenario);
   const type = (line: string | readonly string[], host = 'PMX1') => {
     const { exitCode, text } = on.run(host, line);
     expect(exitCode, text).toBe(0);

@@ -8,15 +8,15 @@ describe('the story of a scene', () => {
   });
 
   it("lists the steps in order, with a guest's downtime", () => {
-    const { world, wait, fault } = haCluster([100]);
-    wait(SETTLED_MS);
+    const { world, advance, fault } = haCluster([100]);
+    advance(SETTLED_MS);
     const host = Object.keys(world.guests.running).find((name) => world.guests.running[name]?.['100']) ?? '';
     fault({ kind: 'power-off', host });
-    wait(60_000);
+    advance(60_000);
     const early = storyView(world, 'en');
     expect(early?.steps[0]?.text).toBe(`${host} has lost power.`);
     expect(early?.outages.map(({ label, untilAtMs }) => [label, untilAtMs])).toEqual([['VM 100', undefined]]);
-    wait(300_000);
+    advance(300_000);
     const late = storyView(world, 'de');
     const times = late?.steps.map(({ atMs }) => atMs) ?? [];
     expect(times).toEqual(times.toSorted((a, b) => a - b));

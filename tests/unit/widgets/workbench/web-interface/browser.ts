@@ -8,7 +8,7 @@ import {
   panelOf,
   withoutStaleReferences,
 } from '#widgets/workbench/web-interface/view-model.ts';
-import { terminalOf } from '../../../shell/programs/pvecm-terminal.ts';
+import { openShell } from '../../../support/shell.ts';
 
 export function cellTexts({ cells }): string[] {
   return cells.map((cell) => cell.text ?? cell);
@@ -16,7 +16,7 @@ export function cellTexts({ cells }): string[] {
 
 /** Starts a scenario. Its `look` function returns the model of a node's web interface for a given resource and page. */
 export function webInterfaceOf(scenario: PresetName) {
-  const cluster = terminalOf(scenario);
+  const cluster = openShell(scenario);
   const look = ({ host = 'PMX1', lang = 'en', page = 'summary', hasShell = true, ...chosen } = {}) => {
     const wanted = { ...tabOf(NEW_BROWSER, host), ...chosen };
     const picture = interfaceModelOf(

@@ -8,8 +8,8 @@ const UNKNOWN = ['100: unknown', '101: unknown'];
 /** PMX1 has a running and a stopped VM, and the interface of PMX2 is open. */
 function cluster() {
   const browser = webInterfaceOf('pair-qdevice');
-  browser.type('PMX1', 'qm create 100 --name erp; qm start 100; qm create 101 --name spare');
-  browser.wait(MINUTE_MS);
+  browser.run('PMX1', 'qm create 100 --name erp; qm start 100; qm create 101 --name spare');
+  browser.advance(MINUTE_MS);
   const look = () => browser.look({ host: 'PMX2' });
   const entries = (kind: string) =>
     look().items.flatMap((item) => (item.kind === kind ? `${item.label}: ${item.mark}` : []));
@@ -22,49 +22,49 @@ function cluster() {
 
 describe("a dead node's guests", () => {
   it('keep their last status and their names for five minutes, below a red cross', () => {
-    const { fault, wait, guests, nodes, runningCount } = cluster();
+    const { fault, advance, guests, nodes, runningCount } = cluster();
     fault({ kind: 'power-off', host: 'PMX1' });
     for (const ms of [1000, 12_000, 4.5 * MINUTE_MS]) {
-      wait(ms);
+      advance(ms);
       expect([guests(), runningCount()]).toEqual([LAST_KNOWN, 1]);
     }
     expect(nodes()).toEqual(['PMX1: offline', 'PMX2: online']);
-    wait(32_000);
+    advance(32_000);
     expect([guests(), runningCount()]).toEqual([UNKNOWN, 0]);
   });
 
   it('are stopped if they were stopped before the node failed', () => {
-    const { type, fault, wait, guests } = cluster();
-    type('PMX1', 'qm stop 100');
+    const { run, fault, advance, guests } = cluster();
+    run('PMX1', 'qm stop 100');
     fault({ kind: 'power-off', host: 'PMX1' });
-    wait(MINUTE_MS);
+    advance(MINUTE_MS);
     expect(guests()).toEqual(['100 (erp): stopped', '101 (spare): stopped']);
   });
 
   it('do not show what happens on a node after it has left', () => {
-    const { type, wait, guests } = cluster();
-    type('PMX1', 'systemctl stop corosync');
-    wait(MINUTE_MS);
+    const { run, advance, guests } = cluster();
+    run('PMX1', 'systemctl stop corosync');
+    advance(MINUTE_MS);
     expect(guests()).toEqual(LAST_KNOWN);
-    type('PMX1', 'pkill kvm');
+    run('PMX1', 'pkill kvm');
     expect(guests()).toEqual(LAST_KNOWN);
   });
 
   it('show their true status once the node is back', () => {
-    const { fault, wait, guests } = cluster();
+    const { fault, advance, guests } = cluster();
     fault({ kind: 'power-off', host: 'PMX1' });
-    wait(20_000);
+    advance(20_000);
     fault({ kind: 'power-on', host: 'PMX1' });
-    wait(3 * MINUTE_MS);
+    advance(3 * MINUTE_MS);
     expect(guests()).toEqual(['100 (erp): stopped', '101 (spare): stopped']);
   });
 
   it('are unknown to a node that has restarted its cluster file system since', () => {
-    const { type, fault, wait, guests } = cluster();
+    const { run, fault, advance, guests } = cluster();
     fault({ kind: 'power-off', host: 'PMX1' });
-    wait(20_000);
-    type('PMX2', 'systemctl restart pve-cluster');
-    wait(20_000);
+    advance(20_000);
+    run('PMX2', 'systemctl restart pve-cluster');
+    advance(20_000);
     expect(guests()).toEqual(UNKNOWN);
   });
 });

@@ -6,8 +6,8 @@ import { cellTexts, webInterfaceOf } from './browser.ts';
 
 function pairWithVm() {
   const pair = webInterfaceOf('pair');
-  pair.type('PMX1', 'qm create 100 --name web1');
-  pair.type('PMX2', 'true');
+  pair.run('PMX1', 'qm create 100 --name web1');
+  pair.run('PMX2', 'true');
   return pair;
 }
 
@@ -58,19 +58,19 @@ describe('the web interface', () => {
   });
 
   it('shows a failed node only as unreachable', () => {
-    const { fault, wait, look } = pairWithVm();
+    const { fault, advance, look } = pairWithVm();
     const { upid } = clusterTaskTable(look()).rows[0];
     expect(look().panel.parts[0].tiles[0]).toMatchObject({
       mark: 'online',
       text: expect.stringMatching(/Yes$/),
     });
     fault({ kind: 'power-off', host: 'PMX1' });
-    wait(30_000);
+    advance(30_000);
     expect(look({ host: 'PMX2', lang: 'de' }).panel.parts[0].tiles).toMatchObject([
       { mark: 'offline', text: expect.stringMatching(/Quorate: Nein$/) },
       { counts: [{ count: 1 }, { count: 1 }] },
     ]);
-    wait(300_000);
+    advance(300_000);
     const seen = look({ ...machine, host: 'PMX2' });
     const markOf = (id) => seen.items.find((item) => item.id === id).mark;
     expect(['node/PMX1', 'qemu/100'].map(markOf)).toEqual(['offline', 'unknown']);
@@ -81,11 +81,11 @@ describe('the web interface', () => {
   });
 
   it('shows a bare tick or dash under Enabled for a replication job, and names it for screen readers', () => {
-    const { type, look } = pairWithVm();
+    const { run, look } = pairWithVm();
     const enabled = () => look({ page: 'replication' }).panel.parts[0].rows[0].cells[0];
-    type('PMX1', 'printf "local: 100-0\\n\\ttarget PMX2\\n" > /etc/pve/replication.cfg');
+    run('PMX1', 'printf "local: 100-0\\n\\ttarget PMX2\\n" > /etc/pve/replication.cfg');
     expect(enabled()).toEqual({ text: '', mark: 'available', label: 'Yes' });
-    type('PMX1', 'pvesr disable 100-0');
+    run('PMX1', 'pvesr disable 100-0');
     expect(enabled()).toEqual({ text: '–', label: 'No' });
   });
 
@@ -95,10 +95,10 @@ describe('the web interface', () => {
   });
 
   it('drops a selection, a dialog and a task that no longer exist', () => {
-    const { type, look } = pairWithVm();
+    const { run, look } = pairWithVm();
     const dialog = { ...machine, action: 'guest.notes' };
     expect(look({ ...machine, dialog }).tab).toMatchObject({ ...machine, dialog });
-    type('PMX1', 'qm destroy 100');
+    run('PMX1', 'qm destroy 100');
     const task = 'UPID:PMX1:00000001:00000001:00000001:qmstart:100:root@pam:';
     expect(look({ ...machine, dialog, task }).tab).toMatchObject({
       resource: 'datacenter',
@@ -109,11 +109,11 @@ describe('the web interface', () => {
   });
 
   it('renders a page whose resources were removed from the World since the last repaint', () => {
-    const { type, look } = pairWithVm();
-    type('PMX1', 'pvesm add dir spare --path /mnt/spare --content images');
+    const { run, look } = pairWithVm();
+    run('PMX1', 'pvesm add dir spare --path /mnt/spare --content images');
     const before = look();
     const menus = ['qemu/100', 'storage/PMX1/spare', 'datacenter'].map((resource) => look({ resource }));
-    type('PMX1', 'qm destroy 100', 'pvesm remove spare');
+    run('PMX1', ['qm destroy 100', 'pvesm remove spare']);
     for (const { tab, panel } of menus)
       for (const { id } of panel.menu) {
         const pages = { qemu: id, storage: id, datacenter: id };
@@ -139,9 +139,9 @@ describe('the web interface', () => {
 
 describe('tasks', () => {
   it('are listed, logged and shown with their output', () => {
-    const { type, wait, look } = pairWithVm();
-    wait(2000);
-    type('PMX1', 'qm start 100');
+    const { run, advance, look } = pairWithVm();
+    advance(2000);
+    run('PMX1', 'qm start 100');
     const [latest] = clusterTaskTable(look({ host: 'PMX2' })).rows;
     expect(cellTexts(latest).slice(2)).toEqual(['PMX1', 'root@pam', 'VM 100 - Start', 'OK']);
     expect(cellTexts(clusterLogTable(look()).rows[0]).slice(-2)).toEqual([

@@ -4,9 +4,9 @@ import { webInterfaceOf } from './browser.ts';
 /** A pair with two VMs, one of them with tags and in a pool. */
 function tagged(scenario: 'pair' | 'pair-7.3' = 'pair') {
   const browser = webInterfaceOf(scenario);
-  browser.type('PMX1', 'qm create 100 --name web1 --tags "prod;web"');
-  browser.type('PMX1', 'qm create 102');
-  browser.type('PMX1', 'echo "pool:shop::100:local:" >> /etc/pve/user.cfg');
+  browser.run('PMX1', 'qm create 100 --name web1 --tags "prod;web"');
+  browser.run('PMX1', 'qm create 102');
+  browser.run('PMX1', 'echo "pool:shop::100:local:" >> /etc/pve/user.cfg');
   const tree = (view: 'server' | 'folder' | 'storage' | 'pool' | 'tag') =>
     browser
       .look({ view })

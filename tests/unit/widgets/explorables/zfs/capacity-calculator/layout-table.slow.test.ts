@@ -13,8 +13,8 @@ import { LayoutTable } from '#widgets/explorables/zfs/capacity-calculator/Layout
 import { capacityCodec } from '#widgets/explorables/zfs/capacity-calculator/settings.ts';
 import { useLinkedSettings } from '#widgets/ui/frame/useLinkedSettings.ts';
 import { decimalText } from '#widgets/ui/text/byte-text.ts';
-import { Console } from '../../../../shell/programs/system/console.ts';
 import { htmlIn } from '../../../../support/language.ts';
+import { openShell } from '../../../../support/shell.ts';
 
 const { hdd4, hdd8, ssd960 } = diskCatalogue;
 const six = presetDesigns['six-raidz2'];
@@ -64,7 +64,7 @@ it.each(CASES)(
     expect(fileRows.filter((row) => row.includes(' checked'))).toHaveLength(1);
 
     for (const [at, layout] of layouts.entries()) {
-      const shell = new Console(zfsSandboxName('pair', { version: layout.version, disks: layout.rack }));
+      const shell = openShell(zfsSandboxName('pair', { version: layout.version, disks: layout.rack }));
       const run = (line: string): string => shell.run('PMX1', line).text.trim();
       const needsForce = run(writeCommand(layout)) !== '';
       expect(fileRows[at].includes('needs -f')).toBe(needsForce);

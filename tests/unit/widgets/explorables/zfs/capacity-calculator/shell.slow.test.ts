@@ -9,7 +9,7 @@ import { overridableText } from '#shell/programs/zpool/spec-text.ts';
 import { zfsSandboxName } from '#simulator/scenarios/zfs-sandbox-name.ts';
 import { vdevName } from '#widgets/explorables/zfs/capacity-calculator/labels.ts';
 import { zfsSizeText } from '#widgets/ui/text/zfs-size-text.ts';
-import { Console } from '../../../../shell/programs/system/console.ts';
+import { openShell } from '../../../../support/shell.ts';
 import { anyDesign } from './designs.ts';
 
 const designs = fc
@@ -26,7 +26,7 @@ it('agrees with zpool on refusals, vdev names and capacity, to the byte', async 
   const created = new Set<string>();
   await fc.assert(
     fc.property(fc.noBias(designs), (design) => {
-      const shell = new Console(zfsSandboxName('pair', { version: design.version, disks: design.rack }));
+      const shell = openShell(zfsSandboxName('pair', { version: design.version, disks: design.rack }));
       const run = (line: string): string => shell.run('PMX1', line).text.trim();
       const view = capacityViewOf(design);
       const forced = writeCommand({ ...design, isForced: true });
