@@ -10,12 +10,10 @@ import { rightAnswer } from '#course/quiz/right-answer.ts';
 import { localBank, retiredBank } from '#site/quizzes/bank.ts';
 import { builtPictureQuestion, familyCases } from '#site/quizzes/pictures.ts';
 import { practiceCatalog } from '#site/quizzes/practice.ts';
+import { noon } from './small-course.ts';
 
 export const CATALOG = practiceCatalog('en');
 const TEXTS = byKey([...retiredBank('en'), ...localBank('en')]);
-
-/** Noon on a day counted from the first of the tests. */
-export const noon = (day = 0) => new Date(2027, 0, 11 + day, 12).getTime();
 
 export const withEntries = (record, section, entries) =>
   Object.entries(entries).reduce((next, [id, value]) => withEntry(next, section, id, value, 1), record);

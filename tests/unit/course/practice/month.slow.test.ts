@@ -8,7 +8,8 @@ import { readinessOf } from '#course/practice/readiness.ts';
 import { shuffledIndexes } from '#course/quiz/shuffle.ts';
 import { textSeed } from '#simulator/kernel/random.ts';
 import { testSeeds } from '../../../seed.ts';
-import { afterReading, noon, planOf, play, right, wrong } from './learner.ts';
+import { afterReading, planOf, play, right, wrong } from './learner.ts';
+import { noon } from './small-course.ts';
 
 const DAYS = Array.from({ length: 30 }, (_, day) => day);
 const WEAK_FAMILIES = ['quorum', 'pool'];

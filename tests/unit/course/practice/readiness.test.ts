@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { withGrade } from '#course/cards/schedule.ts';
-import { readinessOf } from '#course/practice/readiness.ts';
+import { gradedAnswers, readinessOf, shareRight } from '#course/practice/readiness.ts';
 import { latestAnswers, parseLog } from '#course/progress/answer-log.ts';
 import { withImported } from '#course/progress/import.ts';
 import { importChanges } from '#course/progress/import-changes.ts';
 import { EMPTY_PROGRESS, mergeProgress, readEntry, withEntry } from '#course/progress/saved-progress.ts';
-
-const noon = (day) => new Date(2027, 0, 11 + day, 12).getTime();
+import { noon, recordWith } from './small-course.ts';
 
 /** Each text is one day's answers on block A: `+` is correct and `-` wrong. */
 const answersOf = (days, id = 'M1-P1', firstDay = 0) =>
@@ -30,10 +29,52 @@ describe('readiness', () => {
     ['solid', ['+++-', '+++-', '++++']],
     ['fair', ['--------', '++++++++']],
     ['shaky', ['++++++++', '--------']],
+    ['solid', ['++++', '++++', '+++']],
+    ['solid', ['++--', '++++++++', '++++++++']],
+    ['ready', ['+++-', '++++++++', '++++++++']],
+    ['fair', ['-+++++', '-']],
   ])('is %s after %j', (rating, days) => expect(ratingIn(recordOf(answersOf(days)))).toBe(rating));
 
   it('counts only the day’s first answer to a text question', () => {
     expect(ratingIn(recordOf(answersOf(Array(6).fill('-+++'), 'M1-Q1')))).toBe('shaky');
+  });
+
+  it.each([
+    [{ isRight: true }, true],
+    [{ isRight: true, wasMissed: true }, false],
+    [{ isRight: false }, false],
+  ])('counts the answer %j in a lesson as correct: %s', (answer, isRight) => {
+    expect(gradedAnswers(recordWith(['answers', 'M1-Q1@2', answer]), noon(1))).toEqual([
+      { id: 'M1-Q1', atMs: noon(), isRight },
+    ]);
+  });
+
+  it('takes the results of quizzes and exams, the earliest first, and none of an unfinished exam', () => {
+    const answers = { 'M1-Q2@2': {}, 'M1-Q3': {} };
+    const record = recordWith(
+      ['quizAnswers', 'M1-Q1', { isRight: false, answeredAt: 5 }],
+      ['exams', 'a', { answers, written: { finishedAt: 7, missed: ['M1-Q2@2'] } }],
+      ['exams', 'b', { answers: { 'M1-Q4': {} } }],
+    );
+    expect(gradedAnswers(record, noon())).toEqual([
+      { id: 'M1-Q1', atMs: 5, isRight: false },
+      { id: 'M1-Q2', atMs: 7, isRight: false },
+      { id: 'M1-Q3', atMs: 7, isRight: true },
+    ]);
+  });
+
+  it('halves the weight of an answer with twelve later ones, and assumes one more', () => {
+    const pointsFor = (days) => shareRight(answersOf(days), 0);
+    expect(pointsFor(['+------', '------']) / pointsFor(['-------', '-----+'])).toBeCloseTo(0.5);
+    expect([shareRight([], 0.75), pointsFor(['+'])]).toEqual([0.75, 0.5]);
+  });
+
+  it('keeps the order of the answers that were given while the clock was ahead', () => {
+    const answers = gradedAnswers(recordOf(answersOf(['-', '+'], 'M1-P1', 400)), noon());
+    expect(answers.map(({ isRight, atMs }) => [isRight, atMs < noon()])).toEqual([
+      [false, true],
+      [true, true],
+    ]);
   });
 
   it('takes the days on which the clock was ahead for one', () => {

@@ -6,7 +6,6 @@ import { candidatesOf } from '#course/practice/candidates.ts';
 import { isCardId } from '#course/practice/catalog.ts';
 import { readRound } from '#course/practice/practice-round.ts';
 import { keyOfDraw, puzzleOf, puzzleState } from '#course/practice/puzzle.ts';
-import { isSkillDue, levelOf, withSkillResult } from '#course/practice/skills.ts';
 import { withoutItem, withPracticeAnswer } from '#course/practice/steps.ts';
 import { hasPractisedToday } from '#course/practice/today.ts';
 import { parseLog } from '#course/progress/answer-log.ts';
@@ -19,7 +18,6 @@ import {
   begin,
   CATALOG,
   finish,
-  noon,
   planOf,
   play,
   questionOf,
@@ -27,6 +25,7 @@ import {
   withEntries,
   wrong,
 } from './learner.ts';
+import { noon } from './small-course.ts';
 
 const kindOf = ({ key }) => (isCardId(key) ? 'card' : isPictureKey(key) ? 'picture' : 'text');
 const logged = (record) => [...readSection(record, 'practice').values()].flatMap(parseLog);
@@ -140,21 +139,6 @@ describe('playing a round', () => {
     });
     expect([readRound(record), hasPractisedToday(record, noon())]).toEqual([undefined, false]);
     expect(logged(await play(planOf(record)))).toHaveLength(6);
-  });
-});
-
-describe('a skill', () => {
-  const skillAfter = (results, atMs = noon()) =>
-    [...results].reduce((record, one) => withSkillResult(record, 'pool', one === '+', atMs), EMPTY_PROGRESS);
-
-  it('rises a level with three correct answers, and falls with a miss', () => {
-    const results = ['++', '+++', '++++++', '++++++++++++', '++++++++++++-', '+++-'];
-    expect(results.map((one) => levelOf(skillAfter(one), 'pool'))).toEqual([1, 2, 3, 3, 2, 1]);
-  });
-
-  it('rests after a correct answer, but not after a miss or if the clock was ahead', () => {
-    const records = [skillAfter('+'), skillAfter('-'), skillAfter('+', noon(400))];
-    expect(records.map((record) => isSkillDue(record, 'pool', noon(1)))).toEqual([false, true, true]);
   });
 });
 

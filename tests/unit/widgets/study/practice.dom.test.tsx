@@ -11,12 +11,12 @@ import {
   begin,
   CATALOG,
   finish,
-  noon,
   planOf,
   questionOf,
   right,
   wrong,
 } from '../../course/practice/learner.ts';
+import { noon } from '../../course/practice/small-course.ts';
 import { LOADING, serveQuestions } from '../../released/questions.ts';
 import { stubProperty } from '../../support/dom.ts';
 import { agree, decline } from '../../support/question.ts';
