@@ -102,6 +102,7 @@ export default defineConfig(({ mode }) => ({
     sharedViteServer: mode === 'main',
     setupFiles: [
       'tests/seed.ts',
+      'tests/unit/support/long-waits.ts',
       'tests/unit/support/settle-imports.ts',
       'tests/unit/support/share-results.ts',
     ],
@@ -109,7 +110,10 @@ export default defineConfig(({ mode }) => ({
     globalSetup: ['main', 'slow'].includes(mode) ? 'tests/unit/support/results-folder.ts' : [],
     // A sequencer of our own would override the flag `--sequence.shuffle.files`.
     sequence: mode === 'slow' ? { sequencer: LongestFirst } : {},
-    testTimeout: 60_000,
+    // Timeouts only end what hangs. They are long, so that no test fails because the machine is busy.
+    testTimeout: 600_000,
+    hookTimeout: 600_000,
+    expect: { poll: { timeout: 120_000 } },
     // One core is left out otherwise, and on a machine with two of them that is half of the time.
     maxWorkers: '100%',
     // No test changes what others see, so one process for each core serves all files. A new one for each took half of the time.

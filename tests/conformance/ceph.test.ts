@@ -44,4 +44,4 @@ it('npm run conformance fails when its filter matches nothing', () => {
   const args = ['tools/conformance/run.ts', '--recordings', 'tests/recordings/ceph', '--only', 'zzzz'];
   const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   expect([status, stderr]).toEqual([1, expect.stringContaining('matches --only zzzz')]);
-}, 60_000);
+});

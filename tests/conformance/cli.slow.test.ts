@@ -15,7 +15,7 @@ describe.skipIf(!existsSync(PVE_CLI_SCHEMA))('the synopses in PVE_CLI_SCHEMA', (
   const differences = () => reports.flatMap((report) => report.differences);
   beforeAll(() => {
     reports = compareReleases(readSchema(PVE_CLI_SCHEMA)).map((one) => cliReport(one, listedDifferences()));
-  }, 120_000);
+  });
 
   it('differ from the shell only where a reason is listed', () => {
     expect(differences().filter(({ reason }) => reason === undefined)).toEqual([]);

@@ -42,10 +42,10 @@ describe('the comparison of one output', () => {
     });
     expect(compare('pvecm status', votes(3), votes(3)).isEqual).toBe(true);
     expect(compare('pvecm status', votes(3), votes(2)).output?.difference).toMatch(/^!\|verify sign /m);
-  }, 60_000);
+  });
 });
 
-describe('the replay', { timeout: 60_000 }, () => {
+describe('the replay', () => {
   const ISOLATE = '[0] @ fault partition PMX1 PMX2,zeuge\n';
 
   it('does not accept the state before the latest change', () => {

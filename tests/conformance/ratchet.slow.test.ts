@@ -17,14 +17,11 @@ function result(scenario: string, ...isEqual: readonly boolean[]): ScenarioResul
   return { scenario, steps };
 }
 
-/** All recordings are replayed; on a busy machine that takes a while. */
-const TIMEOUT_MS = 600_000;
-
 describe('all recordings, replayed', () => {
   let families: Results['families'] = {};
   beforeAll(() => {
     families = replayAll({ folder: 'tests/recordings', withUpstream: true }).families;
-  }, TIMEOUT_MS);
+  });
 
   it('pass at least as many steps as the ratchet requires', () => {
     const ratchet = parseRatchet(readFileSync('tests/conformance/ratchet.json', 'utf8'));

@@ -41,7 +41,7 @@ it('prints the report with changed assumptions', async () => {
   expect(output).toMatch(
     /Provisional: so far.*\nVerdict: Action needed\n {2}Found: .*\n {2}Worst downtime: .*\n {2}Worst data loss: .*\nNever checked: .*\nRisks\n.*\nNot checked\n.*\nWhat happens.*\nNodes\n/s,
   );
-}, 60_000);
+});
 
 it('prints every row with every running guest with --json', async () => {
   const { code, output } = await inspect(EXAMPLE, '--json');
@@ -67,7 +67,7 @@ it('prints every row with every running guest with --json', async () => {
     '102 down',
     '103 restarts',
   ]);
-}, 60_000);
+});
 
 it.each([
   ['Dear diary', [], 'These are supported: pvecm status'],

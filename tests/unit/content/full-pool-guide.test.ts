@@ -14,7 +14,6 @@ const PHONE_COLUMNS = 38;
 
 it.each(['how-to', 'en/how-to'])(
   'the tables in %s fit a phone, and mark the large numbers under their headings',
-  { timeout: 60_000 },
   async (folder) => {
     const page = readFileSync(`content/docs/${folder}/free-full-pool.mdx`, 'utf8');
     const [, mark = ''] = /<Played step="usage" mark="(.+?)"/.exec(page) ?? [];

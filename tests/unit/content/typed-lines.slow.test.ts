@@ -76,7 +76,7 @@ const sequences = new Map(
 );
 
 describe('commands in lessons', () => {
-  it('succeed unless they are listed as expected failures', { timeout: 120_000 }, () => {
+  it('succeed unless they are listed as expected failures', () => {
     const refused = new Set([...sequences.values()].flatMap(failuresOf));
     expect([...refused].sort()).toEqual(Object.keys(REFUSED).sort());
   });

@@ -180,7 +180,7 @@ it('the bet and the failover’s parts have the figures that the webinar’s dem
   const cut = events.findLast(({ type, host }) => type === 'hardware.power-off' && host === 'PMX1');
   const start = events.find(({ type, atMs }) => type === 'guests.started' && atMs > cut.atMs);
   expect(Math.abs((start.atMs - cut.atMs) / 1000 - lock - master)).toBeLessThan(3);
-}, 60_000);
+});
 
 it('the chooser gets the length of every built-in deck', () => {
   const lengths = deckLengths();

@@ -51,7 +51,7 @@ const MISTAKES = [
   ['plug', cut('PMX2'), 'wrong machine'],
 ] as const;
 
-describe('Build a cluster', { timeout: 120_000 }, () => {
+describe('Build a cluster', () => {
   it('gives advice on the usual mistakes, continues after a reset, and ends with a measurement', async () => {
     const learner = await openLab('first-hour');
     for (const [step, make, advice] of MISTAKES) {

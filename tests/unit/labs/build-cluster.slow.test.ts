@@ -11,7 +11,7 @@ import { clusterOf, rowsOf } from '../my-cluster/support.ts';
 it.each([
   ['example', 'PMX1'],
   ['other-names', 'hv-b'],
-])('the build guide leaves no risk but the unsimulated bond (%s)', { timeout: 60_000 }, (variant, node) => {
+])('the build guide leaves no risk but the unsimulated bond (%s)', (variant, node) => {
   const simulations = [];
   const onCommand = (_action, _command, { simulation }) => {
     simulations.push(simulation);
@@ -27,7 +27,7 @@ it.each([
   ['crossed-links', ['100%', '100%']],
   ['crossed-link0-copy', ['100%', '0%']],
   ['crossed-link1-copy', ['0%', '100%']],
-])('its pings find cables that answer a plain ping (%s)', { timeout: 60_000 }, (variant, losses) => {
+])('its pings find cables that answer a plain ping (%s)', (variant, losses) => {
   const pings = [];
   const onCommand = ({ step }, _command, { simulation }) => {
     if (step.id !== 'ping') return () => {};
@@ -40,7 +40,7 @@ it.each([
   expect(pings).toEqual([{ plain: ['answers', 'answers', 'answers'], losses }]);
 });
 
-it('resets no node if a cable of its test takes both links down', { timeout: 60_000 }, () => {
+it('resets no node if a cable of its test takes both links down', () => {
   const resets = new Map<string, boolean>();
   const onCommand = ({ step }, _command, { simulation }) => {
     if (resets.has(step.id) || !['disarm', 'cable', 'cable1', 'copy-cable'].includes(step.id))

@@ -13,5 +13,5 @@ describe.each(CATALOG.filter(({ kind }) => kind !== 'drill'))('$id', ({ folder }
 describe.each(LOADED_TICKETS)('$path', ({ path }) => {
   it('passes exercise check', async () => {
     expect(await checkExercise(path)).toEqual([]);
-  }, 180_000);
+  });
 });

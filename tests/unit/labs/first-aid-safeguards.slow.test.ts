@@ -27,7 +27,7 @@ it('no guide excuses a guest that runs twice', () => {
   expect(parts.flatMap(({ unavoidable = [] }) => unavoidable)).not.toContain('ran-twice');
 });
 
-describe('a reader who takes a running node for dead', { timeout: 60_000 }, () => {
+describe('a reader who takes a running node for dead', () => {
   it.each(['isolated', 'isolated-pair'])('starts a guest twice on %s, unless the power is cut', (variant) => {
     const guide = loadGuide('node-down');
     const result = playVariant(guide, variant);
@@ -38,7 +38,7 @@ describe('a reader who takes a running node for dead', { timeout: 60_000 }, () =
   });
 });
 
-describe('a reader who comes from "A node is down"', { timeout: 60_000 }, () => {
+describe('a reader who comes from "A node is down"', () => {
   it.each([
     ['start-without-quorum', ['qdevice', 'check:missing-node-answer', 'check:every-missing-node']],
     ['start-from-replica', ['check:failed-node-off', 'ha-hold', 'check:guest-place', 'size', 'replicas']],
@@ -63,7 +63,7 @@ describe('a reader who comes from "A node is down"', { timeout: 60_000 }, () => 
   });
 });
 
-describe('without its safeguard', { timeout: 60_000 }, () => {
+describe('without its safeguard', () => {
   it.each([
     ['node-down', 'out-of-reach', 'play cut-power', /Harm 'ran-twice'/],
     ['node-down', 'pair', 'step step:override-quorum', /dead end|Timed out/],
@@ -101,7 +101,7 @@ it('a broken shared corosync.conf does not make the reader restart Corosync on a
   const watched = { ...guide, guide: { ...guide.guide, steps: guide.guide.steps.map(failOnRestart) } };
   expect(playVariant(watched, 'broken-shared-file').problems).toEqual([]);
   expect(playVariant(watched, 'broken-everywhere').problems.join()).toContain('&& false');
-}, 60_000);
+});
 
 it('the matrix reports a verdict that the simulator contradicts', () => {
   const guide = loadGuide('node-down');

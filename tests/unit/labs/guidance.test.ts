@@ -183,19 +183,15 @@ it('remembers which step was already done when it opened, also in a link', async
 it.each([
   ['clicked', { kind: 'shell.request', host: 'PMX2', line: 'qm shutdown 100' }],
   ['typed', { kind: 'shell.line', session: 'PMX2', text: 'qm shutdown 100' }],
-] as const)(
-  'lets HA carry out an order that is %s in a step without goals',
-  async (_, input) => {
-    const { scene, stage, type, untilPaused } = await openAt('find');
-    type('PMX2', 'qm status 100');
-    expect(stage.world.output.map(({ text }) => text).join('')).not.toContain('status: stopped');
-    scene.apply(input);
-    untilPaused();
-    type('PMX2', 'qm status 100');
-    expect(stage.world.output.map(({ text }) => text).join('')).toContain('status: stopped');
-  },
-  60_000,
-);
+] as const)('lets HA carry out an order that is %s in a step without goals', async (_, input) => {
+  const { scene, stage, type, untilPaused } = await openAt('find');
+  type('PMX2', 'qm status 100');
+  expect(stage.world.output.map(({ text }) => text).join('')).not.toContain('status: stopped');
+  scene.apply(input);
+  untilPaused();
+  type('PMX2', 'qm status 100');
+  expect(stage.world.output.map(({ text }) => text).join('')).toContain('status: stopped');
+});
 
 it('names a node in the small picture only once all its cables are cut', async () => {
   const learner = await openLab('LAB-10');

@@ -3,15 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { loadGuide, readOutcomes } from '#site/how-to/files.ts';
 import { guideIds, playMatrix, playMistakes, playVariant } from '#tools/exercise/matrix.ts';
 
-it.each(guideIds())(
-  '%s reaches its goal or stops the reader, as its page says',
-  { timeout: 360_000 },
-  (id) => {
-    const { outcomes, problems } = playMatrix(loadGuide(id));
-    expect(problems).toEqual([]);
-    expect(readOutcomes(id), `Run: npm run exercise -- matrix ${id}`).toEqual(outcomes);
-  },
-);
+it.each(guideIds())('%s reaches its goal or stops the reader, as its page says', (id) => {
+  const { outcomes, problems } = playMatrix(loadGuide(id));
+  expect(problems).toEqual([]);
+  expect(readOutcomes(id), `Run: npm run exercise -- matrix ${id}`).toEqual(outcomes);
+});
 
 /** Removes the elements of one kind that have this sign or step. A loop then runs once, on the example's name. */
 const without = (instructions, safeguard: string) =>
@@ -107,9 +103,7 @@ it('a job that hangs on the dead node leaves the list only once its ssh process 
   expect(lastList({ ...guide, instructions: without(guide.instructions, 'if jobs') })).toContain('100-0');
 });
 
-it('a wrong answer about the QDevice ends in fencing only without its comparison', {
-  timeout: 60_000,
-}, () => {
+it('a wrong answer about the QDevice ends in fencing only without its comparison', () => {
   const guide = loadGuide('update-node');
   const instructions = without(guide.instructions, 'confirm two-votes');
   const unchecked = { ...guide, instructions };
@@ -118,7 +112,7 @@ it('a wrong answer about the QDevice ends in fencing only without its comparison
   );
 });
 
-it('a wrong release ends in fencing only without the check that HA is off', { timeout: 60_000 }, () => {
+it('a wrong release ends in fencing only without the check that HA is off', () => {
   const guide = loadGuide('network-maintenance');
   const result = playVariant(guide, 'release-7-3');
   const unchecked = { ...guide, instructions: without(guide.instructions, 'play ha-off') };

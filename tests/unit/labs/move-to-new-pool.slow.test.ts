@@ -149,7 +149,7 @@ const CASES = (['beside', 'rebuild'] as const).flatMap((way) =>
   (['vm', 'ct'] as const).flatMap((type) => [true, false].map((ha) => ({ way, type, ha }))),
 );
 
-it.each(CASES)('loses no write wherever it is left: $way, $type, HA $ha', { timeout: 120_000 }, (one) => {
+it.each(CASES)('loses no write wherever it is left: $way, $type, HA $ha', (one) => {
   const commands: string[] = [];
   follow(PAGE, one, (command, shop) => {
     expect(shop.orders.length).toBeGreaterThan(commands.length / 2);
@@ -167,7 +167,7 @@ function withCommand(id: string, line: string): Guide {
   return { ...PAGE, lab, guide: { ...PAGE.guide, steps: PAGE.guide.steps?.map(change) } };
 }
 
-it('loses no write if the dialog also wipes the old disks', { timeout: 120_000 }, () => {
+it('loses no write if the dialog also wipes the old disks', () => {
   const line = 'zpool destroy tank && wipefs --all /dev/sd[abc][19] /dev/sd[abc]';
   const onStop = vi.fn(expectNoDamage);
   follow(withCommand('destroy', line), { way: 'rebuild', type: 'vm', ha: true }, (typed, shop) => {
@@ -176,7 +176,7 @@ it('loses no write if the dialog also wipes the old disks', { timeout: 120_000 }
   expect(onStop).toHaveBeenCalledTimes(2);
 });
 
-describe('the test notices a page that', { timeout: 120_000 }, () => {
+describe('the test notices a page that', () => {
   const HAND_BACK = 'ha-manager set vm:100 --state started && sleep 30';
   const OLD_COPY = 'qm shutdown 100 && qm set 100 --scsi0 vmdata:vm-100-disk-0 && qm start 100 && sleep 60';
 

@@ -30,51 +30,47 @@ function run(guide: Guide, id: string, changes: Partial<Variant> = {}, observer:
 
 const problemsOf = (...args: Parameters<typeof run>): string => run(...args).problems.join('\n');
 
-describe.each(['replace-data-disk', 'replace-boot-disk'])(
-  '%s without hot-swap bays',
-  { timeout: 120_000 },
-  (id) => {
-    const guide = loadGuide(id);
-    const MIGRATION = ['move-vm', 'move-container'];
-    const ONE_VM = { start: {}, unavoidable: [], goals: [{ id: 'protected', 'ha-started': 100 }] };
+describe.each(['replace-data-disk', 'replace-boot-disk'])('%s without hot-swap bays', (id) => {
+  const guide = loadGuide(id);
+  const MIGRATION = ['move-vm', 'move-container'];
+  const ONE_VM = { start: {}, unavoidable: [], goals: [{ id: 'protected', 'ha-started': 100 }] };
 
-    it('loses data if the node is simply shut down', () => {
-      const page = without(guide, 'ignore', ...MIGRATION, 'no-spare-vote', 'hand-back');
-      expect(problemsOf(page, 'no-hot-swap', { ...ONE_VM, cluster: 'pair-qdevice' })).toMatch(
-        /Harm 'data-loss'/,
-      );
-    });
+  it('loses data if the node is simply shut down', () => {
+    const page = without(guide, 'ignore', ...MIGRATION, 'no-spare-vote', 'hand-back');
+    expect(problemsOf(page, 'no-hot-swap', { ...ONE_VM, cluster: 'pair-qdevice' })).toMatch(
+      /Harm 'data-loss'/,
+    );
+  });
 
-    it('has the other node fenced if HA runs on without a third vote', () => {
-      expect(problemsOf(without(guide, 'no-spare-vote'), 'no-hot-swap')).toMatch(/Harm 'fenced'/);
-    });
+  it('has the other node fenced if HA runs on without a third vote', () => {
+    expect(problemsOf(without(guide, 'no-spare-vote'), 'no-hot-swap')).toMatch(/Harm 'fenced'/);
+  });
 
-    it('keeps the data of a guest that cannot migrate', () => {
-      const changes = { ...ONE_VM, cluster: 'pair-qdevice', unavoidable: ['outage'] };
-      expect(problemsOf(without(guide, ...MIGRATION), 'no-hot-swap', changes)).toBe('');
-    });
+  it('keeps the data of a guest that cannot migrate', () => {
+    const changes = { ...ONE_VM, cluster: 'pair-qdevice', unavoidable: ['outage'] };
+    expect(problemsOf(without(guide, ...MIGRATION), 'no-hot-swap', changes)).toBe('');
+  });
 
-    it.each(['pair-qdevice', 'trio-one-replica', 'release-8-4'])('keeps the VM running on %s', (cluster) => {
-      expect(problemsOf(guide, 'no-hot-swap', { ...ONE_VM, cluster })).toBe('');
-    });
+  it.each(['pair-qdevice', 'trio-one-replica', 'release-8-4'])('keeps the VM running on %s', (cluster) => {
+    expect(problemsOf(guide, 'no-hot-swap', { ...ONE_VM, cluster })).toBe('');
+  });
 
-    it('is safe while the QDevice is down', () => {
-      const setup = '@ fault power-off zeuge\n@ advance 1m';
-      expect(problemsOf(guide, 'no-hot-swap', { ...ONE_VM, cluster: 'pair-qdevice', setup })).toBe('');
-    });
+  it('is safe while the QDevice is down', () => {
+    const setup = '@ fault power-off zeuge\n@ advance 1m';
+    expect(problemsOf(guide, 'no-hot-swap', { ...ONE_VM, cluster: 'pair-qdevice', setup })).toBe('');
+  });
 
-    it('leaves a stopped HA guest on its node, and stopped', () => {
-      const setup = 'PMX1# ha-manager set vm:100 --state stopped\n@ advance 1m';
-      const goals = [
-        { id: 'stopped', 'ha-resource': { guest: 'vm:100', state: 'stopped' } },
-        { id: 'stayed', 'file-exists': { host: 'PMX1', path: '/etc/pve/nodes/PMX1/qemu-server/100.conf' } },
-      ];
-      expect(problemsOf(guide, 'no-hot-swap', { ...ONE_VM, cluster: 'pair-qdevice', setup, goals })).toBe('');
-    });
-  },
-);
+  it('leaves a stopped HA guest on its node, and stopped', () => {
+    const setup = 'PMX1# ha-manager set vm:100 --state stopped\n@ advance 1m';
+    const goals = [
+      { id: 'stopped', 'ha-resource': { guest: 'vm:100', state: 'stopped' } },
+      { id: 'stayed', 'file-exists': { host: 'PMX1', path: '/etc/pve/nodes/PMX1/qemu-server/100.conf' } },
+    ];
+    expect(problemsOf(guide, 'no-hot-swap', { ...ONE_VM, cluster: 'pair-qdevice', setup, goals })).toBe('');
+  });
+});
 
-describe.each(['replace-data-disk', 'replace-boot-disk'])('%s', { timeout: 120_000 }, (id) => {
+describe.each(['replace-data-disk', 'replace-boot-disk'])('%s', (id) => {
   const guide = loadGuide(id);
 
   function transcriptOf(variant: string) {
@@ -114,7 +110,7 @@ describe.each(['replace-data-disk', 'replace-boot-disk'])('%s', { timeout: 120_0
   );
 });
 
-describe('move-to-new-pool', { timeout: 120_000 }, () => {
+describe('move-to-new-pool', () => {
   const guide = loadGuide('move-to-new-pool');
   const FILES = 'files-beside-disks';
   const values = {
@@ -189,7 +185,7 @@ describe('move-to-new-pool', { timeout: 120_000 }, () => {
   });
 });
 
-describe('repair-replication for a container that has outgrown its replica', { timeout: 120_000 }, () => {
+describe('repair-replication for a container that has outgrown its replica', () => {
   it.each([
     ['raise-limit', /Timed out/],
     ['release-limit', /grep -x 10G' exited/],

@@ -174,7 +174,7 @@ function collect() {
 let run: ReturnType<typeof collect>;
 beforeAll(() => {
   run = collect();
-}, 60_000);
+});
 
 it('prints no secret of any file or error message', () => {
   expect(run.text).toContain('==== Quorate: end ====');

@@ -89,7 +89,8 @@ it.each([
   '> ',
   'name: a b\nc d e f g h i j k\n',
 ])('takes linear time for many %j', (piece) => {
-  const start = performance.now();
+  // Processor time, unlike the clock, does not grow while other programs keep the machine busy.
+  const start = process.threadCpuUsage();
   parsePaste(piece.repeat(300_000 / piece.length));
-  expect(performance.now() - start).toBeLessThan(10_000);
+  expect(process.threadCpuUsage(start).user / 1000).toBeLessThan(10_000);
 });

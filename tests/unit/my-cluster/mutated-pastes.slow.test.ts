@@ -57,6 +57,6 @@ it('turns any mutated or truncated paste into a valid Start or a refusal', async
   await fc.assert(property, { seed: testSeed(25), numRuns: 600 });
 });
 
-it('never gives a better report for a paste with a remark', () => assertNeverBetter(remarked, 400), 300_000);
+it('never gives a better report for a paste with a remark', () => assertNeverBetter(remarked, 400));
 
-it('never gives a better report for a wrapped paste', () => assertNeverBetter(rewrapped, 200), 300_000);
+it('never gives a better report for a wrapped paste', () => assertNeverBetter(rewrapped, 200));

@@ -97,4 +97,4 @@ it('raises the note on the storage network only for rows in which a guest hangs'
   const { rows } = risk(withFix(example, risk(example, 'oneLink')), 'storageNetwork');
   expect(rows).toContain('cable:boreas:eno1');
   expect(rows).not.toContain('cable:atlas:eno1');
-}, 60_000);
+});

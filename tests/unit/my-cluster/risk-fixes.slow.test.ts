@@ -16,9 +16,9 @@ import { myClusterTexts } from '#my-cluster/sentences/texts.ts';
 import { dangerousIn, kindOf } from '#tools/content/dangerous-commands.ts';
 import { LIST } from '../content/dangerous-commands/places.ts';
 import { watchHarms } from '../course/models/pasted/cluster.ts';
+import { openShell } from '../support/shell.ts';
 import { collect, type Design, startOf } from './broken-clusters.ts';
 import { clusterOf, rowsOf } from './support.ts';
-import { openShell } from '../support/shell.ts';
 
 interface Case {
   readonly code: RiskCode;
@@ -286,7 +286,6 @@ it.each(CASES.map((each) => ({ shape: 'dualNode' as const, release: '9.2' as con
     const present = (cluster: Cluster) => risksOf(cluster).map((each) => each.code);
     expect(present(after)).toEqual(present(predicted));
   },
-  60_000,
 );
 
 it('the cases above have pasted every dangerous command that a fix can give', () => {
@@ -294,11 +293,7 @@ it('the cases above have pasted every dangerous command that a fix can give', ()
   expect(commands.filter((kind) => !pastedKinds.has(kind))).toEqual([]);
 });
 
-it.each(['dualNode', 'ceph'] as const)(
-  'a healthy %s has only notes',
-  (shape) => {
-    const cluster = soundCluster(shape).read();
-    expect(risksOf(cluster, rowsOf(cluster)).filter(({ severity }) => severity !== 'note')).toEqual([]);
-  },
-  60_000,
-);
+it.each(['dualNode', 'ceph'] as const)('a healthy %s has only notes', (shape) => {
+  const cluster = soundCluster(shape).read();
+  expect(risksOf(cluster, rowsOf(cluster)).filter(({ severity }) => severity !== 'note')).toEqual([]);
+});

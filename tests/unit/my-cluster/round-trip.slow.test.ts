@@ -149,5 +149,4 @@ it.each([...SOUND, ...(await fc.sample(fc.noBias(brokenDesign), { seed: SEED, nu
         expect(errorsOf(part, base, played), label).toEqual([]);
     }
   },
-  120_000,
 );

@@ -25,11 +25,11 @@ it('keeps a colour where it can be read', () => {
   expect(shadesOf('#ffcc00').dark).toBe('#ffcc00');
 });
 
-it('makes any colour readable on the grounds of both themes and on covers', () => {
+it('makes any colour readable on the grounds of both themes and on covers', async () => {
   const tokens = readFileSync('src/site/styles/tokens.css', 'utf8');
   const grounds = [...tokens.matchAll(/--(?:paper|panel|sunken): (#\w{6})/g)].map(([, color]) => color);
   const colors = fc.nat(0xffffff).map((value) => `#${value.toString(16).padStart(6, '0')}`);
-  fc.assert(
+  await fc.assert(
     fc.property(colors, (color) => {
       const { light, dark, cover, glow } = shadesOf(color);
       const contrasts = grounds.map((ground, at) => getContrast(ground, at < 3 ? dark : light));

@@ -12,18 +12,18 @@ import { storePresenter } from '#presenter/details/stored-details.ts';
 import { ownExercises } from '#widgets/ui/files/document-store.ts';
 import { SHARED_DRILL } from '../course/exercise/shared-files.ts';
 import { chooseFiles } from '../support/choose-files.ts';
+import { named } from '../support/dom.ts';
 import {
   click,
   fieldOf,
   fill,
   find,
   findAll,
-  named,
   openPage,
-  press,
   textsOf,
   until,
   untilText,
+  waitAndPress,
 } from '../widgets/workbench/page.tsx';
 import { addCourseSlides } from './course-slides.ts';
 import { courseSlide } from './short-deck.ts';
@@ -44,18 +44,18 @@ const savedSlides = () => loadDeck(customDecks.ids()[0]).slides;
 describe('the list of decks', () => {
   it('names, copies and deletes decks, and each has its own address', async () => {
     openBuilder();
-    await press('Start from the short talk');
+    await waitAndPress('Start from the short talk');
     await fill(fieldOf('Name'), 'Day 1');
     const first = named('Preview', 'a').href;
-    await press('Duplicate');
+    await waitAndPress('Duplicate');
     expect(document.activeElement).toBe(fieldOf('Name'));
     await fill(fieldOf('Name'), 'Day 2');
     expect(deckNames()).toEqual(['Day 1', 'Day 2']);
     expect(textsOf('.builder-open')).toEqual(['1 Live demo']);
     expect(named('Preview', 'a').href).toBe(first.replace(/id=.*/, `id=${customDecks.ids()[1]}`));
 
-    await press('Delete');
-    await press('Delete the deck');
+    await waitAndPress('Delete');
+    await waitAndPress('Delete the deck');
     openBuilder();
     await until(() => expect(deckNames()).toEqual(['Day 1']));
   });
@@ -64,10 +64,10 @@ describe('the list of decks', () => {
     const blobs = vi.spyOn(URL, 'createObjectURL').mock.calls;
     const links = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue().mock.contexts;
     openBuilder();
-    await press('Start from the short talk');
+    await waitAndPress('Start from the short talk');
     await fill(fieldOf('Name'), 'Day 1');
-    await press('Logo and file');
-    await press('Export as a file');
+    await waitAndPress('Logo and file');
+    await waitAndPress('Export as a file');
     expect(links[0].download).toBe('quorate-deck-day-1.json');
     const saved = await blobs[0][0].text();
 
@@ -93,7 +93,7 @@ describe('the list of decks', () => {
     localStorage.setItem('quorate.presenter.deck', newer);
     openBuilder();
     await untilText('[role=alert]', 'newer version');
-    await press('New deck');
+    await waitAndPress('New deck');
     expect(deckNames()).toHaveLength(2);
     expect(localStorage.getItem('quorate.presenter.deck')).toBe(newer);
   });
@@ -101,7 +101,7 @@ describe('the list of decks', () => {
 
 it('copies the webinar’s order, times, reveals and demo steps from its template', async () => {
   openBuilder();
-  await press('Start from the webinar');
+  await waitAndPress('Start from the webinar');
   expect(savedSlides()).toMatchObject([
     { id: 'slide-1', seconds: 60, reveal: false },
     { id: 'slide-11', seconds: 90 },
@@ -113,16 +113,16 @@ it('copies the webinar’s order, times, reveals and demo steps from its templat
 
 it('adds, edits and orders slides', async () => {
   openBuilder();
-  await press('Quorum', '.builder-library label');
+  await waitAndPress('Quorum', '.builder-library label');
   await click('.builder-open');
   expect(fieldOf('Notes').value).toBe('Notes on Quorum');
   await fill(fieldOf('Notes'), 'My own notes');
-  await press('New text slide');
+  await waitAndPress('New text slide');
   await fill(document.activeElement, 'Agenda');
   await fill(fieldOf('Text'), '- First');
-  await press(/^Reveal the list/, 'label');
-  await press('Move up: Agenda');
-  await press('New title slide');
+  await waitAndPress(/^Reveal the list/, 'label');
+  await waitAndPress('Move up: Agenda');
+  await waitAndPress('New title slide');
   await fill(document.activeElement, 'Our cluster');
   expect(savedSlides()).toMatchObject([
     { kind: 'title', title: 'Our cluster' },
@@ -147,17 +147,17 @@ it('lists a former slide under its successor’s title, and offers only the succ
 it('offers drills and the trainer’s own exercises as slides', async () => {
   ownExercises.write('dark-node', SHARED_DRILL);
   openBuilder([{ title: 'No quorum', teaser: '', drills: [] }]);
-  await press('Exercises');
+  await waitAndPress('Exercises');
   await untilText('.builder-exercises', 'Nothing can be changed');
   expect(textsOf('.builder-exercises small')[1]).toBe('20 min');
-  await press(/^Nothing can be changed/);
+  await waitAndPress(/^Nothing can be changed/);
   await untilText('.builder-panel', 'Only this computer can open');
   expect(savedSlides()).toMatchObject([{ kind: 'exercise', exercise: { kind: 'own', file: SHARED_DRILL } }]);
 });
 
 it('chooses the live demo’s steps and layouts, and scales the slide’s time', async () => {
   openBuilder();
-  await press('Start from the short talk');
+  await waitAndPress('Start from the short talk');
   await click('.builder-open');
   await until(() => expect(findAll('.builder-live-steps input:checked')).toHaveLength(11));
   await click('.builder-live-steps li:last-child input');
@@ -179,16 +179,16 @@ it('records a demo from a link, and reports a step that an edit makes end differ
   ];
   const run = encodeRun({ scenario: DUAL_NODE, seed: 1, startMs: 0, endMs: 305_000, entries });
   openBuilder();
-  await press('Record a demo');
+  await waitAndPress('Record a demo');
   await fill('.builder-panel input', `https://example.org/en/sandbox/#?sandbox=run:${run}`);
   await click('.builder-panel [type=submit]');
-  await press(/^Remove: Step 1/);
+  await waitAndPress(/^Remove: Step 1/);
   await fill(fieldOf('Caption'), 'The power fails.');
   await fill(fieldOf('Result'), 'PMX2 takes over.');
-  await press('Check the demo');
+  await waitAndPress('Check the demo');
   await untilText('.builder-check', 'Every step ends as recorded.');
   await fill(fieldOf('Then wait'), '5 s');
-  await press('Check the demo');
+  await waitAndPress('Check the demo');
   await untilText('.builder-check', 'Step 2 (“qm status 100”) ends with exit code');
   expect(savedSlides()[0].steps).toMatchObject([
     { caption: 'The power fails.', result: 'PMX2 takes over.', waitMs: 5000 },
@@ -200,13 +200,13 @@ it('offers the slides and templates by part of the course', async () => {
   openBuilder();
   await until(() => expect(textsOf('.builder-library label')[0]).toBe('Quorum'));
   expect(textsOf('.builder-part > summary')).toEqual(['Part 1', 'Part 2', 'Part 3', 'Webinar']);
-  await press('Part 3', '.builder-empty button');
+  await waitAndPress('Part 3', '.builder-empty button');
   expect(savedSlides().map(({ id }) => id)).toEqual(['slide-11', 'slide-12']);
 });
 
 it('rewords a built-in slide, and restores its words', async () => {
   openBuilder();
-  await press('Quorum', '.builder-library label');
+  await waitAndPress('Quorum', '.builder-library label');
   await click('.builder-open');
   await fill(fieldOf('Title'), 'Majority');
   await fill(fieldOf('Point 2'), 'Second');
@@ -214,7 +214,7 @@ it('rewords a built-in slide, and restores its words', async () => {
   expect(textsOf('.builder-open')).toEqual(['1 Majority']);
   await fill(fieldOf('Point 2'), 'Two');
   expect(savedSlides()[0].wording).toEqual({ title: 'Majority' });
-  await press('Restore the course’s wording');
+  await waitAndPress('Restore the course’s wording');
   expect([fieldOf('Title').value, savedSlides()[0].wording]).toEqual(['Quorum', undefined]);
 });
 
@@ -224,20 +224,20 @@ it('exports the colour and footer that the slides show, which an imported deck k
   storePresenter('accent', ' F80');
   storePresenter('footer', 'Example Ltd');
   openBuilder();
-  await press('Start from the short talk');
-  await press('Logo and file');
-  await press('Export as a file');
+  await waitAndPress('Start from the short talk');
+  await waitAndPress('Logo and file');
+  await waitAndPress('Export as a file');
   const file = await blobs[0][0].text();
   expect(parseDeck(file)).toMatchObject({ accent: '#ff8800', footer: 'Example Ltd' });
   chooseFiles(find('[type=file]'), { 'same.json': file });
   await untilText('.builder-messages', 'already have this deck');
 
   storePresenter('footer', 'x'.repeat(5001));
-  await press('Export as a file');
+  await waitAndPress('Export as a file');
   await untilText('[role=alert]', 'does not have your footer');
   expect(parseDeck(await blobs[1][0].text())).toEqual({ slides: savedSlides(), accent: '#ff8800' });
   chooseFiles(find('[type=file]'), { 'other.json': file });
-  await press('Remove them and show mine');
+  await waitAndPress('Remove them and show mine');
   expect(Object.keys(loadDeck(customDecks.ids()[1])).sort()).toEqual(['name', 'slides']);
 });
 
@@ -271,31 +271,32 @@ describe('Undo', () => {
   ])('takes back change %# (%s) after another deck and a reload, and so does Redo', async (...buttons) => {
     saveDeck('1', DECK);
     openBuilder();
-    for (const button of buttons) await press(button);
+    for (const button of buttons) await waitAndPress(button);
     const changed = loadDeck('1');
     expect(changed).not.toEqual(DECK);
-    await press('New deck');
+    await waitAndPress('New deck');
     await fill(fieldOf('Name'), 'Day 2');
     await fill(fieldOf('Deck'), '1');
     openBuilder();
-    await press('Undo');
+    await waitAndPress('Undo');
     expect(loadDeck('1')).toEqual(DECK);
     openBuilder();
-    await press('Redo');
+    await waitAndPress('Redo');
     expect(loadDeck('1')).toEqual(changed);
   });
 
   it('stores an image once, however many steps have it', async () => {
     saveDeck('1', DECK);
     openBuilder();
-    for (const button of ['Move up: Agenda', 'Move down: Agenda', 'Remove: Agenda']) await press(button);
+    for (const button of ['Move up: Agenda', 'Move down: Agenda', 'Remove: Agenda'])
+      await waitAndPress(button);
     expect(sessionStorage.getItem('quorate-deck-history').split('Our rack')).toHaveLength(2);
   });
 });
 
 it('moves a slide only while it is being dragged', async () => {
   openBuilder();
-  await press('Start from the webinar');
+  await waitAndPress('Start from the webinar');
   const row = (at: number) => findAll('.builder-slides > li')[at];
   const firstTwo = () =>
     savedSlides()

@@ -65,7 +65,7 @@ describe('the live demo in print', () => {
     expect(plug?.terminal[0]).toEqual({ kind: 'fault', text: expect.stringContaining('PMX1') });
     expect(plug?.view.nodes.map(({ isOn }) => isOn)).toEqual([false, true]);
     expect(measure?.powerCut?.downtimeMs).toBeGreaterThan(60_000);
-  }, 60_000);
+  });
 });
 
 describe('a recorded demo in print', () => {

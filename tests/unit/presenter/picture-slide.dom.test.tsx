@@ -14,10 +14,10 @@ import {
   fill,
   find,
   openPage,
-  press,
   textsOf,
   until,
   untilText,
+  waitAndPress,
 } from '../widgets/workbench/page.tsx';
 import { addCourseSlides } from './course-slides.ts';
 
@@ -92,13 +92,13 @@ it('is offered in the builder with its topic, and can take further cases', async
   const savedKey = () => loadDeck(customDecks.ids()[0]).slides[0].key;
   openPage(<Builder lang="en" parts={parts} labs={[]} tickets={[]} />);
   vi.stubGlobal('fetch', serveQuestions);
-  await press('Quiz questions');
+  await waitAndPress('Quiz questions');
   await fill(fieldOf('Part of the course'), '1');
-  await press(/^Picture question – Pool redundancy:/, 'label');
+  await waitAndPress(/^Picture question – Pool redundancy:/, 'label');
   await until(() => expect(savedKey()).toBe(question.id));
-  await press(/Question/, '.builder-open');
+  await waitAndPress(/Question/, '.builder-open');
   for (const facts of familyCases('pool')[2].slice(0, 2)) {
-    await press('Another medium case');
+    await waitAndPress('Another medium case');
     await until(() => expect(savedKey()).toBe(caseKey({ id: 'M5-P1', family: 'pool' }, facts)));
   }
 });

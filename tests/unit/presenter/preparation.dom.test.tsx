@@ -3,16 +3,16 @@ import { customDecks } from '#presenter/custom/storage.ts';
 import { storedPresenter, storePresenter } from '#presenter/details/stored-details.ts';
 import Preparation from '#presenter/preparation/Preparation.tsx';
 import { talkInputMode } from '#widgets/activities/demo/demo-input-mode.ts';
+import { named } from '../support/dom.ts';
 import {
   fieldOf,
   fill,
   find,
   findAll,
-  named,
   openPage,
-  press,
   textsOf,
   untilText,
+  waitAndPress,
 } from '../widgets/workbench/page.tsx';
 import { SHORT_DECK } from './short-deck.ts';
 
@@ -78,11 +78,11 @@ it('shows the colour and footer of the chosen deck in place of the presenter’s
 it('asks before it deletes the logo', async () => {
   storePresenter('logo', 'data:image/png;base64,AAAA');
   openPreparation();
-  await press('Remove the logo');
-  await press('Cancel');
+  await waitAndPress('Remove the logo');
+  await waitAndPress('Cancel');
   expect(storedPresenter().logo).not.toBe('');
-  await press('Remove the logo');
-  await press('Delete the logo');
+  await waitAndPress('Remove the logo');
+  await waitAndPress('Delete the logo');
   expect(storedPresenter().logo).toBe('');
 });
 
@@ -90,7 +90,7 @@ it('names the PowerPoint file after the own deck', async () => {
   const links = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue().mock.contexts;
   customDecks.write('1', JSON.stringify({ ...JSON.parse(SHORT_DECK), name: 'Tag 1: Büro/Süd' }));
   openPreparation('?deck=own');
-  await press('Save as PowerPoint');
+  await waitAndPress('Save as PowerPoint');
   await untilText('.prep-status', 'has been saved');
   expect(links[0].download).toBe('quorate-tag-1-büro-süd-en.pptx');
 });
@@ -109,6 +109,6 @@ it('saves the form of the live demo, and checks the demo in that form', async ()
   openPreparation();
   await fill(fieldOf('Show the live demo'), 'click');
   expect(talkInputMode()).toBe('click');
-  await press('Check the live demo');
+  await waitAndPress('Check the live demo');
   await untilText('.prep-check', 'All 10 steps of the demo have passed.');
 });

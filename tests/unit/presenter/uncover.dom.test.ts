@@ -25,58 +25,58 @@ function openTalk(demo?: unknown) {
     resizeNotes: vi.fn(),
     address: async () => 'https://example.org/',
   };
-  const press = async (...commands: string[]) => {
+  const execute = async (...commands: string[]) => {
     for (const command of commands) executeCommand(command, show, context);
     await Promise.resolve();
   };
   const covers = () =>
     [show.state.value.isDark && 'dark', show.state.value.address && 'address'].filter(Boolean);
-  return { show, press, covers };
+  return { show, execute, covers };
 }
 
 describe.each(['dark', 'address'])('after the command %s', (cover) => {
   it.each(MOVES)('%s shows the slide, with or without a demo', async (move) => {
     for (const demo of [undefined, 'loading', runningDemo()]) {
-      const { show, press, covers } = openTalk(demo);
-      await press(cover);
+      const { show, execute, covers } = openTalk(demo);
+      await execute(cover);
       expect([covers(), show.moves.value]).toEqual([[cover], 0]);
-      await press(move);
+      await execute(move);
       expect(covers()).toEqual([]);
       expect(show.moves.value).toBeGreaterThan(0);
     }
   });
 
   it('the speaker can use the overview and the notes unseen, until a slide is chosen', async () => {
-    const { show, press, covers } = openTalk();
-    await press(cover);
-    await press('overview', 'help', 'larger');
+    const { show, execute, covers } = openTalk();
+    await execute(cover);
+    await execute('overview', 'help', 'larger');
     expect(covers()).toEqual([cover]);
     show.goTo(0);
     expect(covers()).toEqual([]);
   });
 
   it('the other cover replaces it', async () => {
-    const { press, covers } = openTalk();
+    const { execute, covers } = openTalk();
     const other = cover === 'dark' ? 'address' : 'dark';
-    await press(cover);
-    await press(other);
+    await execute(cover);
+    await execute(other);
     expect(covers()).toEqual([other]);
   });
 
   it('the demo’s buttons and its terminal show the slide, and the notes do not', async () => {
     document.body.innerHTML = `<div class="slide-sheet"><input></div>
       <div class="slide-notes"><p>Notes</p><div class="slide-demo-controls"><button>Play</button></div></div>`;
-    const { show, press, covers } = openTalk();
+    const { show, execute, covers } = openTalk();
     const listening = new AbortController();
     onTestFinished(() => listening.abort());
     uncoverOnUse(show, listening.signal);
     const user = userEvent.setup({ delay: null });
-    await press(cover);
+    await execute(cover);
     await user.click(document.querySelector('p'));
     expect(covers()).toEqual([cover]);
     await user.click(document.querySelector('button'));
     expect(covers()).toEqual([]);
-    await press(cover);
+    await execute(cover);
     document.querySelector('input').focus();
     await user.keyboard('{Alt}');
     expect(covers()).toEqual([cover]);
@@ -86,7 +86,7 @@ describe.each(['dark', 'address'])('after the command %s', (cover) => {
 });
 
 it('drops a QR code that is ready only after the next move', async () => {
-  const { press, covers } = openTalk();
-  await press('address', 'next');
+  const { execute, covers } = openTalk();
+  await execute('address', 'next');
   expect(covers()).toEqual([]);
 });

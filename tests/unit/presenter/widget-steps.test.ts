@@ -24,43 +24,43 @@ function deck(at: number, reveals = 0) {
       show: (step) => Object.assign(widget, { at: step }),
     }),
   );
-  const press = (key: 'forward' | 'backward', times: number) =>
+  const move = (key: 'forward' | 'backward', times: number) =>
     Array.from({ length: times }, () => {
       show[key]();
       const { slide, revealed = 0 } = show.state.value;
       return slide === 'b' ? `b${'+'.repeat(revealed)}${widget.at}` : slide;
     });
-  return { widget, press };
+  return { widget, move };
 }
 
 describe('the clicker', () => {
   it('steps through a widget from its start, and back from its end', () => {
-    const { press } = deck(1);
-    expect(press('forward', 4)).toEqual(['b0', 'b1', 'b2', 'c']);
-    expect(press('backward', 4)).toEqual(['b2', 'b1', 'b0', 'a']);
+    const { move } = deck(1);
+    expect(move('forward', 4)).toEqual(['b0', 'b1', 'b2', 'c']);
+    expect(move('backward', 4)).toEqual(['b2', 'b1', 'b0', 'a']);
   });
 
   it('reveals the list first and hides it last', () => {
-    const { press } = deck(0, 1);
-    expect(press('forward', 5)).toEqual(['b0', 'b+0', 'b+1', 'b+2', 'c']);
-    expect(press('backward', 5)).toEqual(['b+2', 'b+1', 'b+0', 'b0', 'a']);
+    const { move } = deck(0, 1);
+    expect(move('forward', 5)).toEqual(['b0', 'b+0', 'b+1', 'b+2', 'c']);
+    expect(move('backward', 5)).toEqual(['b+2', 'b+1', 'b+0', 'b0', 'a']);
   });
 
   it('continues from a step that was chosen by hand', () => {
-    const { widget, press } = deck(0);
-    press('forward', 1);
+    const { widget, move } = deck(0);
+    move('forward', 1);
     widget.at = 2;
-    expect(press('backward', 1)).toEqual(['b1']);
+    expect(move('backward', 1)).toEqual(['b1']);
   });
 
   it('continues from its last step after other changes by hand', () => {
-    const { widget, press } = deck(0);
-    press('forward', 2);
+    const { widget, move } = deck(0);
+    move('forward', 2);
     widget.at = -1;
-    expect(press('forward', 2)).toEqual(['b2', 'c']);
+    expect(move('forward', 2)).toEqual(['b2', 'c']);
   });
 
   it('shows prepared settings before the first step', () => {
-    expect(deck(-1).press('forward', 2)).toEqual(['b-1', 'b0']);
+    expect(deck(-1).move('forward', 2)).toEqual(['b-1', 'b0']);
   });
 });

@@ -32,7 +32,7 @@ import { progressStore } from '#widgets/ui/progress/store.ts';
 import { readSettings, readText, squeeze, wantedSettings } from '../../released/read-page.ts';
 import { madeAt, pathOf } from '../../released/samples.ts';
 import { OPENED } from './opened.ts';
-import { LOADING, serveQuestions } from './questions.ts';
+import { serveQuestions } from './questions.ts';
 import { expectTexts, recordOf } from './support.ts';
 
 const course = await courseOutline('en', () => true);
@@ -119,6 +119,6 @@ test.each(OPENED.pages)('$name', async (sample) => {
     );
     for (const count of counts) expect(readText()).toMatch(new RegExp(count.replace('/', ' (of|von) ')));
     if (verdict) expect(document.querySelector('[data-verdict]').dataset.verdict).toBe(verdict);
-  }, LOADING);
+  });
   for (const text of saved) expect(formatProgress(progressStore.export())).toContain(text);
 });

@@ -20,6 +20,3 @@ export async function serveQuestions(url: string) {
   const [, folder, file] = /(\/en)?\/questions\/([\w-]+)\.json$/.exec(url);
   return { ok: true, json: async () => contentOf(file, folder ? 'en' : 'de') };
 }
-
-/** Computing the questions can take longer than the one second that `waitFor` allows by default. */
-export const LOADING = { timeout: 15_000 };

@@ -28,7 +28,7 @@ test('the stored work stays finished and gives the same hand-in', () => {
   expect(collected).toMatchObject({ handIn, damaged: [] });
 });
 
-test.each(OPENED.assignments)('$name', { timeout: 60_000 }, async (sample) => {
+test.each(OPENED.assignments)('$name', async (sample) => {
   const linked = readAssignment(unpackFile(fieldsOf(sample).file, ASSIGNMENT_FILE.bytesMax).text);
   const [record, id] = [recordOf(sample), assignmentId(linked)];
   const name = readEntry(record, 'runs', `assignment:${id}/hand-in`).name;

@@ -19,7 +19,7 @@ async function open(sample: Sample) {
   return simulationOf(startWithZfsSandbox({ cluster: 'pair-qdevice' }, 'PMX1', bench.start));
 }
 
-test.each(OPENED.runs)('$name replays in full', { timeout: 30_000 }, async (sample) => {
+test.each(OPENED.runs)('$name replays in full', async (sample) => {
   const scene = await open(sample);
   const failed = scene.world.events.filter(
     (event) => isEventOfType(event, 'shell.command-ended') && event.data.exitCode !== 0,

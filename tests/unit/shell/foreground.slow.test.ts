@@ -50,7 +50,7 @@ describe('a random run with foreground programs', () => {
       { numRuns: 50, seed: SEED },
     );
     expect(copies / chances).toBeGreaterThan(0.5);
-  }, 240_000);
+  });
 
   it('equals a fresh replay byte for byte after a rewind to any position or time, and continues identically', async () => {
     await fc.assert(
@@ -77,5 +77,5 @@ describe('a random run with foreground programs', () => {
       }),
       { numRuns: 50, seed: SEED },
     );
-  }, 240_000);
+  });
 });

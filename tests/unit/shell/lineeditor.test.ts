@@ -8,7 +8,7 @@ import { smallWorldShell } from './small-world.ts';
 const HISTORY = ['pvecm status', 'ls /etc', 'pvecm nodes'];
 
 /** Presses keys given as `Ctrl-A`, `Alt-b`, `Left`, `Enter` or text. */
-function press(keys: readonly string[], start: Line = EMPTY_LINE): { line: Line; effect: Effect } {
+function typeKeys(keys: readonly string[], start: Line = EMPTY_LINE): { line: Line; effect: Effect } {
   const desk = { history: HISTORY, complete: () => ({ start: 0, insertion: '', candidates: [] }) };
   let result: { line: Line; effect: Effect } = { line: start, effect: { kind: 'none' } };
   for (const key of keys) {
@@ -53,25 +53,28 @@ describe('editing a line', () => {
     [['Ctrl-R', 'pv', 'Ctrl-R', 'Escape'], '|pvecm status'],
     [['x', 'Ctrl-R', 'pv', 'Ctrl-G'], 'x|'],
   ])('%j gives %s', (keys, expected) => {
-    expect(shown(press(keys).line)).toBe(expected);
+    expect(shown(typeKeys(keys).line)).toBe(expected);
   });
 
   it('submits the line on Enter, also during a history search', () => {
-    expect(press(['ls', 'Enter'])).toMatchObject({
+    expect(typeKeys(['ls', 'Enter'])).toMatchObject({
       line: { text: '' },
       effect: { kind: 'line', text: 'ls' },
     });
-    expect(press(['Ctrl-R', 'etc', 'Enter']).effect).toEqual({ kind: 'line', text: 'ls /etc' });
+    expect(typeKeys(['Ctrl-R', 'etc', 'Enter']).effect).toEqual({ kind: 'line', text: 'ls /etc' });
   });
 
   it('shows the search term, and marks a failed search', () => {
-    expect(searchLabel(press(['Ctrl-R', 'stat']).line)).toBe("(reverse-i-search)`stat': pvecm status");
-    expect(searchLabel(press(['Ctrl-R', 'zzz']).line)).toBe("(failed reverse-i-search)`zzz': ");
+    expect(searchLabel(typeKeys(['Ctrl-R', 'stat']).line)).toBe("(reverse-i-search)`stat': pvecm status");
+    expect(searchLabel(typeKeys(['Ctrl-R', 'zzz']).line)).toBe("(failed reverse-i-search)`zzz': ");
   });
 
   it('ends the input only on an empty line', () => {
-    expect(press(['Ctrl-D']).effect.kind).toBe('end');
-    expect(press(['ab', 'Home', 'Ctrl-D'])).toMatchObject({ line: { text: 'b' }, effect: { kind: 'none' } });
+    expect(typeKeys(['Ctrl-D']).effect.kind).toBe('end');
+    expect(typeKeys(['ab', 'Home', 'Ctrl-D'])).toMatchObject({
+      line: { text: 'b' },
+      effect: { kind: 'none' },
+    });
   });
 });
 

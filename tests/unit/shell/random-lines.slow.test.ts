@@ -71,7 +71,7 @@ describe('random command lines on a running cluster', () => {
     );
     /** The remaining inputs are keys and lines that are not commands. */
     expect(commands).toBeGreaterThan(RUNS * LINES_PER_RUN * 0.7);
-  }, 240_000);
+  });
 
   it('give the same World again when rewound to any position, serialised or not', async () => {
     await fc.assert(
@@ -93,5 +93,5 @@ describe('random command lines on a running cluster', () => {
       ),
       { numRuns: 25, seed: testSeed(20261122) },
     );
-  }, 120_000);
+  });
 });

@@ -20,7 +20,7 @@ const key = (pressed: 'ctrl-c' | 'ctrl-d' | 'ctrl-z', session = 'PMX1'): InputSt
   session,
   key: pressed,
 });
-const press = (data: string): InputStep => ({ kind: 'shell.type', session: 'PMX1', data });
+const rawKeys = (data: string): InputStep => ({ kind: 'shell.type', session: 'PMX1', data });
 const wait = (ms: number): InputStep => ({ kind: 'advance', ms });
 const power = (kind: 'power-off' | 'power-on', host: string): InputStep => ({
   kind: 'hardware.fault',
@@ -211,14 +211,14 @@ const KEYS: Readonly<Record<string, readonly InputStep[]>> = {
   'a text in an editor': [
     open('PMX1'),
     line('nano /root/note; cat /root/note'),
-    press('one\rtwo'),
+    rawKeys('one\rtwo'),
     wait(9_000),
-    press('\x0b\x15\x15'),
+    rawKeys('\x0b\x15\x15'),
     key('ctrl-c'),
     wait(9_000),
-    press('\x18'),
+    rawKeys('\x18'),
     wait(9_000),
-    press('y\r'),
+    rawKeys('y\r'),
     wait(1_000),
   ],
   'a program in each of three terminals, of which one is lost': [

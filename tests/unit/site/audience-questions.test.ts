@@ -26,19 +26,19 @@ describe.each(['de', 'en'] as const)('the questions for the audience (%s)', (lan
     const questions = await audienceQuestions(lang);
     expect(questions.map(({ right }) => right).join('')).toBe('CBCADB');
     for (const { answers } of questions) expect(new Set(answers).size).toBe(4);
-  }, 60_000);
+  });
 
   it('are numbered in their order, also in the demo', async () => {
     const questions = await audienceQuestions(lang);
     expect(questions.map(({ number }) => number)).toEqual([1, 2, 3, 4, 5, 6]);
     expect(demoQuestion(lang).hint).toMatch(/^(Frage|Question) 5: /);
-  }, 60_000);
+  });
 
   it('ask of the pool what its picture decides: the one disk that must not fail', async () => {
     const { prompt, answers, right } = await audienceQuestion('pool', lang);
     expect(prompt).toMatch(/Disk darf jetzt nicht ausfallen|disk must not fail next/);
     expect(answers['ABCD'.indexOf(right)]).toBe('sdd');
-  }, 60_000);
+  });
 
   it('include one before a step that the webinar’s demo shows', () => {
     expect(demoQuestion(lang)).toMatchObject({ step: 'plug', right: 'D' });

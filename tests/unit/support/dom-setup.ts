@@ -1,8 +1,11 @@
 /** Gives each `*.dom.test.ts` fake timers, an empty page and fresh modules, and removes what it leaves on the window. */
-import { cleanup } from '@testing-library/preact/pure';
+import { cleanup, configure } from '@testing-library/preact/pure';
 import { options } from 'preact';
 import { afterAll, afterEach, beforeEach, vi } from 'vitest';
 import { FakeIntersectionObserver } from './dom.ts';
+import { WAIT_MS } from './long-waits.ts';
+
+configure({ asyncUtilTimeout: WAIT_MS });
 
 let listenerCalls = [];
 let observers = [];

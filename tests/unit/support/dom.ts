@@ -1,6 +1,36 @@
-/** Lets a DOM test control what a browser would decide: time, what is in view, and read-only properties. */
-import { act } from '@testing-library/preact/pure';
+/** Lets a DOM test press buttons, and control what a browser would decide: time, visibility and read-only properties. */
+import { act, fireEvent } from '@testing-library/preact/pure';
 import { onTestFinished, vi } from 'vitest';
+
+type Name = string | RegExp;
+
+/** The label of a control, or else its text without the parts that are hidden from screen readers. */
+export function nameOf(control: Element): string {
+  const textOf = (node: Node): string => {
+    if (!(node instanceof Element)) return node.nodeType === Node.TEXT_NODE ? node.textContent : '';
+    return node.getAttribute('aria-hidden') === 'true' ? '' : [...node.childNodes].map(textOf).join('');
+  };
+  const name = control.getAttribute('aria-label') ?? [...control.childNodes].map(textOf).join('');
+  return name.replace(/\s+/g, ' ').trim();
+}
+
+/** The first button with this name, or the first other control that `selector` finds. `getByRole` is far slower. */
+export function named(name: Name, selector = 'button, [role="button"], summary'): HTMLInputElement {
+  const controls = [...document.querySelectorAll<HTMLInputElement>(selector)];
+  const matches = (text: string) => (typeof name === 'string' ? text === name : name.test(text));
+  const found = controls.find((control) => matches(nameOf(control)));
+  if (!found)
+    throw new Error(`No "${selector}" is named ${name}. There are: ${controls.map(nameOf).join(' | ')}`);
+  return found;
+}
+
+/** Moves the focus to the button with this name, and clicks it. It must not be hidden. */
+export function press(name: Name, selector?: string): void {
+  const button = named(name, selector);
+  if (button.closest('[hidden]')) throw new Error(`The button ${name} is hidden.`);
+  act(() => button.focus());
+  fireEvent.click(button);
+}
 
 export class FakeIntersectionObserver {
   static readonly active = new Set<FakeIntersectionObserver>();

@@ -45,7 +45,7 @@ it.each([
 it('the bet has a worst case only where there is replication', () => {
   expect(betAnswer('dual-node', 'en').worstLossMs).toBe(5 * MINUTE_MS);
   expect(betAnswer('single-node', 'en').worstLossMs).toBeUndefined();
-}, 60_000);
+});
 
 it('the demo’s picture tracks the unreplicated data of VM 100, which matches the loss at the power cut', async () => {
   const { start, steps } = await loadExercise('live-demo');
@@ -68,4 +68,4 @@ it('the demo’s picture tracks the unreplicated data of VM 100, which matches t
   expect(atCut).toEqual([32_000, 'replica, 32\u00a0s']);
   const cut = measurePowerCut(simulation.world);
   expect([Math.round(cut.lostMs / 1000), cut.worstLossMs]).toEqual([32, 5 * MINUTE_MS]);
-}, 60_000);
+});

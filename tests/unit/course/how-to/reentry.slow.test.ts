@@ -47,9 +47,7 @@ describe('entering again', () => {
     expect(problemsOf(...note, ...step('tag')).join()).toContain("repeats all steps shown: Harm 'outage'");
   });
 
-  it('fails for "After a failover" without its answers for a returning reader', {
-    timeout: 120_000,
-  }, async () => {
+  it('fails for "After a failover" without its answers for a returning reader', async () => {
     const guide = loadGuide('after-failover');
     const strip = (block) =>
       block

@@ -63,7 +63,7 @@ async function handIn(task, work) {
   return result;
 }
 
-it('page and grader agree on tickets', { timeout: 300_000 }, async () => {
+it('page and grader agree on tickets', async () => {
   const seen = new Set();
   const drill = fc.constantFrom(...tickets.flatMap(({ drills }) => drills));
   const property = fc.property(drill, moves, async (id, played) => {
@@ -93,38 +93,34 @@ it('page and grader agree on tickets', { timeout: 300_000 }, async () => {
   expect([...seen]).toEqual(expect.arrayContaining(['solved', 'harmed', 'unsolved']));
 });
 
-it.each(['maintenance', 'two-warnings'])(
-  'page and grader agree on the custom exercise %s',
-  { timeout: 300_000 },
-  async (name) => {
-    const file = readFileSync(`tests/released/trainer-17908dc5/exercise-${name}.yaml`, 'utf8');
-    const lab = bindStandalone(readStandaloneExercise(file).file, 'en', checkSentences('en'));
-    const names = { a: 'PMX1', b: 'PMX2', vm: 100, pool: 'tank', disk1: 'sda', disk2: 'sdb' };
-    const seen = new Set();
-    const property = fc.property(moves, async (played) => {
-      const { visit, work } = fakeBrowser();
-      const page = await visit(lab);
-      page.controller.showHint();
-      for (const move of played)
-        make(move, page.scene, names, () => lab.steps[page.view().stepIndex] && page.solve());
-      page.save();
-      const { task: _, help: __, ...graded } = await handIn({ kind: 'exercise', file }, work());
-      seen.add(graded.result);
-      expect(graded.note).toBeUndefined();
-      if (page.steps.finished) {
-        expect(graded).toEqual(await runAsync(gradeOwnWork(lab, lab.start, page.steps.finished)));
-        return;
-      }
-      const { stepIndex, goals, warnings } = page.view();
-      expect(graded).toMatchObject({ status: 'not-passed', result: 'unsolved', warnings });
-      expect(graded.items.filter(({ id }) => id.startsWith(`${lab.steps[stepIndex].id}/`))).toMatchObject(
-        goals.map(({ text, isMet }) => ({ text, isMet })),
-      );
-    });
-    await fc.assert(property, {
-      numRuns: 15,
-      examples: [[['solve', 'solve']], [[HARMFUL, 'solve', 'solve']], [[HARMFUL]]],
-    });
-    expect(seen).toEqual(new Set(['solved', 'harmed', 'unsolved']));
-  },
-);
+it.each(['maintenance', 'two-warnings'])('page and grader agree on the custom exercise %s', async (name) => {
+  const file = readFileSync(`tests/released/trainer-17908dc5/exercise-${name}.yaml`, 'utf8');
+  const lab = bindStandalone(readStandaloneExercise(file).file, 'en', checkSentences('en'));
+  const names = { a: 'PMX1', b: 'PMX2', vm: 100, pool: 'tank', disk1: 'sda', disk2: 'sdb' };
+  const seen = new Set();
+  const property = fc.property(moves, async (played) => {
+    const { visit, work } = fakeBrowser();
+    const page = await visit(lab);
+    page.controller.showHint();
+    for (const move of played)
+      make(move, page.scene, names, () => lab.steps[page.view().stepIndex] && page.solve());
+    page.save();
+    const { task: _, help: __, ...graded } = await handIn({ kind: 'exercise', file }, work());
+    seen.add(graded.result);
+    expect(graded.note).toBeUndefined();
+    if (page.steps.finished) {
+      expect(graded).toEqual(await runAsync(gradeOwnWork(lab, lab.start, page.steps.finished)));
+      return;
+    }
+    const { stepIndex, goals, warnings } = page.view();
+    expect(graded).toMatchObject({ status: 'not-passed', result: 'unsolved', warnings });
+    expect(graded.items.filter(({ id }) => id.startsWith(`${lab.steps[stepIndex].id}/`))).toMatchObject(
+      goals.map(({ text, isMet }) => ({ text, isMet })),
+    );
+  });
+  await fc.assert(property, {
+    numRuns: 15,
+    examples: [[['solve', 'solve']], [[HARMFUL, 'solve', 'solve']], [[HARMFUL]]],
+  });
+  expect(seen).toEqual(new Set(['solved', 'harmed', 'unsolved']));
+});

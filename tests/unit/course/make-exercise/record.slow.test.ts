@@ -8,7 +8,6 @@ import { DUAL_NODE } from '#course/start/presets.ts';
 import { PAIR, SCENARIOS } from './scenarios.ts';
 import { check, click, fault, fileOf, line, MARK, record, sentences, type, wait } from './trainer.ts';
 
-const SLOW = { timeout: 120_000 };
 const folder = mkdtempSync(join(tmpdir(), 'quorate-make-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
@@ -44,18 +43,14 @@ const SUGGESTED = {
 };
 
 describe('a recorded exercise', () => {
-  it.each(Object.keys(SCENARIOS))(
-    '%s: has a fitting goal and passes `exercise check`',
-    SLOW,
-    async (name) => {
-      const recorded = await record(...SCENARIOS[name]);
-      expect(recorded.differs).toBe(false);
-      expect(sentences(recorded.steps[0])[0]).toContain(SUGGESTED[name]);
-      const path = join(folder, `${name}.exercise.yaml`);
-      writeFileSync(path, fileOf(recorded));
-      expect(await checkExercise(path)).toEqual([]);
-    },
-  );
+  it.each(Object.keys(SCENARIOS))('%s: has a fitting goal and passes `exercise check`', async (name) => {
+    const recorded = await record(...SCENARIOS[name]);
+    expect(recorded.differs).toBe(false);
+    expect(sentences(recorded.steps[0])[0]).toContain(SUGGESTED[name]);
+    const path = join(folder, `${name}.exercise.yaml`);
+    writeFileSync(path, fileOf(recorded));
+    expect(await checkExercise(path)).toEqual([]);
+  });
 
   it('drops idle time, and marks a failed setup command as allowed to fail', async () => {
     const { start, steps } = await record(...SCENARIOS.service);
@@ -63,7 +58,7 @@ describe('a recorded exercise', () => {
     expect(steps[0].solution).toBe('PMX1# systemctl start pveproxy\n');
   });
 
-  it('keeps a wait that the setup needs', SLOW, async () => {
+  it('keeps a wait that the setup needs', async () => {
     const { start } = await record(
       DUAL_NODE,
       fault('power-off PMX1'),
@@ -89,7 +84,7 @@ describe('the usual mistakes', () => {
     expect(steps[0].offers).toEqual([]);
   });
 
-  it('a goal reached by waiting alone is marked, and refused by the check', SLOW, async () => {
+  it('a goal reached by waiting alone is marked, and refused by the check', async () => {
     const recorded = await record(DUAL_NODE, fault('power-off PMX1'), MARK, type('PMX2', 'uptime', 400));
     expect(sentences(recorded.steps[0])).toContain('VM 100 responds (waiting)');
     const { problems } = await check(fileOf(recorded, { goals: [[recorded.steps[0].offers[0].check]] }));

@@ -25,7 +25,7 @@ async function resultsOf(file: string, works: readonly (readonly string[])[]) {
   return grade({ kind: 'exercise', file }, ...played);
 }
 
-describe.each(Object.entries(REPAIRS))('%s', { timeout: 120_000 }, (_, repair) => {
+describe.each(Object.entries(REPAIRS))('%s', (_, repair) => {
   const { start = DUAL_NODE, solution, removals, others = [], negated } = repair;
   let recording: Promise<RecordedExercise> | undefined;
   const recorded = () => {
@@ -60,7 +60,7 @@ describe.each(Object.entries(REPAIRS))('%s', { timeout: 120_000 }, (_, repair) =
     });
 });
 
-describe('two faults', { timeout: 120_000 }, () => {
+describe('two faults', () => {
   const faults = ['pvesr disable 100-0', 'ha-manager set ct:101 --state disabled'];
   const [enable, start] = ['pvesr enable 100-0', 'ha-manager set ct:101 --state started'];
   const recordRepair = (lines: readonly string[]) =>

@@ -90,14 +90,14 @@ describe('reading a shared exercise', () => {
   });
 });
 
-describe('the setup of a shared exercise', { timeout: 60_000 }, () => {
+describe('the setup of a shared exercise', () => {
   it.each([
     ['@ advance 30s', undefined],
     ['PMX1# qm start 999', 'command'],
     ['@ advance 20h\n    @ advance 20h', 'too-long'],
   ])('with %j', async (line, cause) => {
     const text = changed('@ advance 30s', line).replace('cluster: pair', 'cluster: empty-pair');
-    expect((await runAsync(trySetup(buildCluster(bound(text).start))))?.cause).toBe(cause);
+    expect((await runAsync(trySetup(buildCluster(bound(text).start), () => 0)))?.cause).toBe(cause);
   });
 
   it('is aborted when it takes too long', () => {

@@ -33,5 +33,5 @@ describe.each([
     if (!read.ok) throw new Error(read.detail);
     opened.replay(checkEntries(opened, read.run));
     expect(fingerprintOf(opened.world)).toBe(world);
-  }, 60_000);
+  });
 });

@@ -97,10 +97,10 @@ describe('a setup', () => {
     expect(memberCount((await load({ lab: 'LAB-02' })).world, 'PMX1')).toBe(2);
     await expect(load({ lab: 'LAB-99' })).rejects.toThrow("no exercise 'LAB-99'");
     await expect(load('@ fault power-off PMX2', { lab: 'LAB-02' })).rejects.toThrow('PMX2 is down');
-  }, 30_000);
+  });
 });
 
-describe('a cluster with custom names', { timeout: 30_000 }, () => {
+describe('a cluster with custom names', () => {
   it('fails over', () => {
     const simulation = simulationOf(SEVEN_NODES);
     simulation.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: 'hv-muc-c' } });

@@ -95,7 +95,7 @@ describe('an episode', () => {
       }),
       { numRuns: 20 },
     );
-  }, 120_000);
+  });
 });
 
 describe('simulated years', () => {

@@ -80,7 +80,7 @@ describe('Ceph pages', () => {
   test('show the loss of one node, and time out after the second', async () => {
     const clicker = await openClicker({ cluster: 'trio-ceph' }, '@ fault power-off PMX3\n@ advance 1m');
     const page = (id: string) => CEPH_AREA.pages.node[id](clicker.context(NODE));
-    await expect.poll(() => page('ceph')[0].kind, { timeout: 20_000 }).toBe('tiles');
+    await expect.poll(() => page('ceph')[0].kind).toBe('tiles');
     const [health, checks] = page('ceph');
     expect(health.tiles[0].text).toBe('HEALTH_WARN');
     expect(lines(checks)).toContain('Warning|1/3 mons down, quorum PMX1,PMX2');

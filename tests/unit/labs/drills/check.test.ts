@@ -21,7 +21,7 @@ function check(from = '', to = ''): Promise<readonly string[]> {
 
 it('accepts the example', async () => {
   expect(await check()).toEqual([]);
-}, 60_000);
+});
 
 it.each([
   ['systemctl disable --now pveproxy', 'systemctl disable --now nothing', 'now nothing', 'The setup fails'],
@@ -35,20 +35,16 @@ it.each([
   ['{a}# reboot', '{node}# reboot', '{node}', "no placeholder 'node'"],
   ['layout: { nodes: 2 }', 'start: { cluster: pair }', 'start:', "need 'layout' instead of 'start'"],
   ['    label:', '    # label:', '- id: disabled', "'variants.disabled.label' does not exist"],
-])(
-  'reports %j changed to %j',
-  async (from, to, place, cause) => {
-    const problems = await check(from, to);
-    const path = join(folder, 'exercise.yaml');
-    const line =
-      readFileSync(path, 'utf8')
-        .split('\n')
-        .findIndex((text) => text.includes(place)) + 1;
-    expect(problems[0]).toContain(`${path}:${line}: `);
-    expect(problems[0]).toContain(cause);
-  },
-  60_000,
-);
+])('reports %j changed to %j', async (from, to, place, cause) => {
+  const problems = await check(from, to);
+  const path = join(folder, 'exercise.yaml');
+  const line =
+    readFileSync(path, 'utf8')
+      .split('\n')
+      .findIndex((text) => text.includes(place)) + 1;
+  expect(problems[0]).toContain(`${path}:${line}: `);
+  expect(problems[0]).toContain(cause);
+});
 
 it('reports a fault that heals by waiting', async () => {
   const problems = await check(
@@ -56,7 +52,7 @@ it('reports a fault that heals by waiting', async () => {
     'systemctl disable --now pveproxy; (sleep 600; systemctl start pveproxy) &',
   );
   expect(problems.join('\n')).toContain('min of looking and waiting');
-}, 60_000);
+});
 
 it('accepts a drill that has a start and steps instead of variants', async () => {
   const path = join(folder, 'plain.exercise.yaml');
@@ -77,4 +73,4 @@ it('accepts a drill that has a start and steps instead of variants', async () =>
   };
   writeFileSync(path, JSON.stringify(plain));
   expect(await checkExercise(path)).toEqual([]);
-}, 60_000);
+});

@@ -58,7 +58,7 @@ function browser() {
 
 type Page = Awaited<ReturnType<ReturnType<typeof browser>>>;
 
-describe('the work on a ticket', { timeout: 60_000 }, () => {
+describe('the work on a ticket', () => {
   it('continues with its run and hints, asks for the cause, and shows its debrief again', async () => {
     const visit = browser();
     const first = await visit();

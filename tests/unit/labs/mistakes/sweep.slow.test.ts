@@ -90,7 +90,7 @@ async function findTraps({ start, steps }: Exercise): Promise<string[]> {
   return traps;
 }
 
-describe('a single slip', { timeout: 600_000 }, () => {
+describe('a single slip', () => {
   it.each(clusterLabs)('blocks no later step of $id', async (lab) => {
     expect(await findTraps(lab)).toEqual([]);
   });

@@ -203,17 +203,13 @@ describe('incomplete output', () => {
       'a damaged one',
       'PMX2# zpool destroy -f tank\n@ fault power-off zeuge\n@ advance 6m\nPMX1# qm stop 100\n@ advance 3m',
     ],
-  ])(
-    'of %s is never judged wrongly',
-    async (_, script) => {
-      const world = build('ha', script);
-      const sections = sectionsOf(collect(world));
-      const kept = fc.array(fc.nat(2), { minLength: sections.length, maxLength: sections.length });
-      for (const draw of await fc.sample(kept, { seed: testSeed(5), numRuns: 15 })) {
-        const text = sections.filter((_, at) => draw[at] > 0).join('');
-        if (importCluster(text).ok) judgeAndVerify(world, text);
-      }
-    },
-    60_000,
-  );
+  ])('of %s is never judged wrongly', async (_, script) => {
+    const world = build('ha', script);
+    const sections = sectionsOf(collect(world));
+    const kept = fc.array(fc.nat(2), { minLength: sections.length, maxLength: sections.length });
+    for (const draw of await fc.sample(kept, { seed: testSeed(5), numRuns: 15 })) {
+      const text = sections.filter((_, at) => draw[at] > 0).join('');
+      if (importCluster(text).ok) judgeAndVerify(world, text);
+    }
+  });
 });

@@ -24,15 +24,11 @@ describe.each<[ClusterName, Troubles]>([
     expect(missingOf(name, [], Object.keys(troubles))).toEqual(Object.keys(troubles));
   });
 
-  it.each(all)(
-    'reports %s together with each other trouble',
-    (code, edits) => {
-      const later = all.slice(all.findIndex(([each]) => each === code));
-      const hidden = later.flatMap(([other, more]) =>
-        missingOf(name, [...edits, ...more], [code, other]).map((lost) => `${lost} in ${code} + ${other}`),
-      );
-      expect(hidden).toEqual([]);
-    },
-    120_000,
-  );
+  it.each(all)('reports %s together with each other trouble', (code, edits) => {
+    const later = all.slice(all.findIndex(([each]) => each === code));
+    const hidden = later.flatMap(([other, more]) =>
+      missingOf(name, [...edits, ...more], [code, other]).map((lost) => `${lost} in ${code} + ${other}`),
+    );
+    expect(hidden).toEqual([]);
+  });
 });

@@ -67,7 +67,7 @@ describe('a replication job', () => {
       }),
       { numRuns: 8 },
     );
-  }, 60_000);
+  });
 
   it('reverses direction after a failover, and overwrites the unreplicated data on the old node', () => {
     const simulation = replicated('*/2');

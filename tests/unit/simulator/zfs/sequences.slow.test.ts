@@ -200,7 +200,7 @@ function play(fixture: Fixture, { layout, steps }: Sequence): void {
   }
 }
 
-it(`${SEQUENCES} sequences of commands lead to no impossible state`, { timeout: 300_000 }, async () => {
+it(`${SEQUENCES} sequences of commands lead to no impossible state`, async () => {
   let fixture = new ZfsTestHost();
   let played = 0;
   await fc.assert(

@@ -8,9 +8,9 @@ it.each([
   document.body.innerHTML = '<span class="gloss"><a href="#quorum">quorum</a></span>';
   initGlossaryTooltips();
   const word = document.querySelector('a');
-  const press = () => {
+  const clickWord = () => {
     word.dispatchEvent(new PointerEvent('pointerdown', { pointerType }));
     return word.dispatchEvent(new MouseEvent('click', { cancelable: true }));
   };
-  expect([press(), press()]).toEqual(expected);
+  expect([clickWord(), clickWord()]).toEqual(expected);
 });

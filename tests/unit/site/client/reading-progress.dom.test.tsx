@@ -11,7 +11,7 @@ import { localBank } from '#site/quizzes/bank.ts';
 import { LessonAnswerCards } from '#site/quizzes/LessonAnswerCards.tsx';
 import { ungradableAnswerMessages } from '#widgets/study/quiz/model.ts';
 import { progressStore } from '#widgets/ui/progress/store.ts';
-import { setInView } from '../../support/dom.ts';
+import { press, setInView } from '../../support/dom.ts';
 import { asAttribute, find, openPage, PROGRESS_KEY } from './progress-page.ts';
 
 const LESSON = `<a data-lesson="L2.1"><span class="read-mark" hidden></span></a>
@@ -24,7 +24,6 @@ const LESSON = `<a data-lesson="L2.1"><span class="read-mark" hidden></span></a>
   </div>`;
 
 const open = () => openPage(LESSON, trackReadingProgress);
-const press = (name: string) => fireEvent.click(getByText(document.body, name));
 const isTicked = () => !find('.read-mark').hidden;
 const notice = () => (find('.progress-notice').hidden ? '' : find('.progress-notice p').textContent);
 
@@ -35,13 +34,13 @@ describe('a lesson', () => {
     press('Mark as read');
     expect([isTicked(), find('[data-done]').textContent]).toEqual([true, 'Marked']);
     press('Mark as unread');
-    press('Next');
+    press('Next', '[data-next-step]');
     expect([isTicked(), find('[data-done]').textContent]).toEqual([false, '']);
   });
 
   it('counts when the learner goes on, which also requires the lessons that were added to the short course', () => {
     open();
-    press('Next');
+    press('Next', '[data-next-step]');
     expect([isTicked(), [...readSection(progressStore.record, 'required').keys()]]).toEqual([true, ['L5.5']]);
   });
 

@@ -145,7 +145,6 @@ it.each(Object.keys(HARMFUL_STEPS))(
     );
     await fc.assert(property, { seed: TEST_SEED, numRuns: 20 });
   },
-  60_000,
 );
 
 describe.each(Object.keys(HARMFUL_STEPS))('in %s', (id) => {

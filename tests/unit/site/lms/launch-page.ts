@@ -12,7 +12,7 @@ export const progressKey = () => `quorate.record ${window.quorateRoot}/`;
 const SITE = new Map(['en/index.html', LESSON].map((path) => [path, Buffer.from('')]));
 
 export const notices = () => [...document.querySelectorAll('.notice:not([hidden])')].map(({ id }) => id);
-export const press = (name) => document.querySelector(`.notice:not([hidden]) [name=${name}]`).click();
+export const answerNotice = (name) => document.querySelector(`.notice:not([hidden]) [name=${name}]`).click();
 export const refuse = () => {
   throw new DOMException('Refused');
 };
@@ -66,7 +66,7 @@ export function save(record) {
 export async function exported(button = 'export') {
   const createUrl = vi.spyOn(URL, 'createObjectURL').mockReturnValue('#');
   vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => {});
-  press(button);
+  answerNotice(button);
   return JSON.parse(await createUrl.mock.lastCall[0].text()).sections;
 }
 

@@ -6,13 +6,13 @@ import { summarize } from '#course/progress/summary.ts';
 import { SHORT_COURSE_LESSONS } from '#site/course/course-map.ts';
 import { stubProperty } from '../../support/dom.ts';
 import {
+  answerNotice,
   exported,
   LESSON,
   launch,
   notices,
   PROGRESS_KEY,
   prepareWindow,
-  press,
   refuse,
   save,
   wait,
@@ -78,7 +78,7 @@ describe('a launch', () => {
   it('without credit has a notice that stays dismissed', async () => {
     await launch({ 'cmi.core.credit': 'no-credit' });
     expect(notices()).toEqual(['noCredit']);
-    press('dismiss');
+    answerNotice('dismiss');
     await save(PASS);
     expect(notices()).toEqual([]);
     expect(document.activeElement).toBe(frame());
@@ -189,7 +189,7 @@ it.each([
   expect(frame()).not.toBeNull();
   await save(CARDS);
   expect([server.values[STATUS], notices()]).toEqual(['incomplete', ['notKept']]);
-  press('dismiss');
+  answerNotice('dismiss');
   expect([notices(), asksBeforeLeaving(), notices()]).toEqual([[], true, ['notKept']]);
   expect(await exported()).toHaveProperty('cards');
   expect(asksBeforeLeaving()).toBe(false);

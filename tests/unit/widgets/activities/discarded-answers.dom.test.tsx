@@ -4,9 +4,10 @@ import { byKey } from '#course/quiz/local-bank.ts';
 import { localBank } from '#site/quizzes/bank.ts';
 import { AssignedExam } from '#widgets/activities/assignment/learner/questions/AssignedExam.tsx';
 import PaperLab from '#widgets/activities/lab/PaperLab.tsx';
+import { press } from '../../support/dom.ts';
 import { inLanguage } from '../../support/language.ts';
 import { agree, decline } from '../../support/question.ts';
-import { open, press } from '../explorables/widget-page.ts';
+import { open } from '../explorables/widget-page.ts';
 import { prepareProgress } from '../study/saved-progress.ts';
 
 prepareProgress();

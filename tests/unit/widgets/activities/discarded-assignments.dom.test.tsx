@@ -12,8 +12,9 @@ import Results from '#widgets/activities/results/Results.tsx';
 import { adoptParts } from '#widgets/ui/frame/address.ts';
 import { progressStore } from '#widgets/ui/progress/store.ts';
 import { chooseFiles } from '../../support/choose-files.ts';
+import { press } from '../../support/dom.ts';
 import { agree, decline, expectNoQuestion } from '../../support/question.ts';
-import { button, leave, open, press, reload, shown } from '../explorables/widget-page.ts';
+import { button, leave, open, reload, shown } from '../explorables/widget-page.ts';
 import { prepareProgress } from '../study/saved-progress.ts';
 
 const job = vi.hoisted(() => ({ phase: 'running', parts: [], run() {}, cancel() {}, clear() {} }));
@@ -29,7 +30,6 @@ const ASSIGNMENT = readAssignment(FILE);
 const ID = assignmentId(ASSIGNMENT);
 
 const find = (selector: string) => document.querySelector<HTMLInputElement>(selector);
-const until = (check: () => unknown) => vi.waitFor(check, 20_000);
 
 describe('Create an assignment', () => {
   const KEY = 'quorate.presenter.assignment-draft';
@@ -57,7 +57,7 @@ describe('Create an assignment', () => {
   it('asks nothing over an empty draft, or when the draft is shared and can be used again', async () => {
     openEditor();
     chooseFiles(find('[type=file]'), { 'monday.json': DRAFT_FILE });
-    await until(() => expect(localStorage.getItem(KEY)).toContain('Monday'));
+    await vi.waitFor(() => expect(localStorage.getItem(KEY)).toContain('Monday'));
     await expectNoQuestion();
     fireEvent.click(find('.composer-draft .button-primary'));
     expect(localStorage.getItem(KEY)).toBeNull();
@@ -75,7 +75,7 @@ describe('the results page', () => {
   const rowCount = () => document.querySelectorAll('[aria-label^="Remove the hand-in"]').length;
 
   it.each([
-    ['Remove the hand-in of Ada', 'Remove the hand-in?', 1],
+    [/^Remove the hand-in of Ada/, 'Remove the hand-in?', 1],
     ['Remove all files', 'Remove 2 hand-ins?', 0],
   ])('asks after “%s”', async (name, question, left) => {
     vi.stubGlobal('reportError', expect.unreachable);
@@ -85,7 +85,7 @@ describe('the results page', () => {
       'b.json': handInOf('Ada'),
       'c.json': handInOf('Ben'),
     });
-    await until(() => button('Remove the hand-in of Ada'));
+    await vi.waitFor(() => button(/^Remove the hand-in of Ada/));
     press(name);
     expect(await decline()).toContain(question);
     expect(rowCount()).toBe(2);

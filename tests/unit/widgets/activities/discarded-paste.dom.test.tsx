@@ -10,8 +10,9 @@ import { encodeCluster } from '#widgets/activities/my-cluster/share-link.ts';
 import { adoptParts } from '#widgets/ui/frame/address.ts';
 import { fragmentTo } from '#widgets/ui/frame/fragment.ts';
 import { progressStore } from '#widgets/ui/progress/store.ts';
+import { press } from '../../support/dom.ts';
 import { agree, decline, expectNoQuestion } from '../../support/question.ts';
-import { field, leave, open, press, shown, write } from '../explorables/widget-page.ts';
+import { field, leave, open, shown, write } from '../explorables/widget-page.ts';
 import { prepareProgress } from '../study/saved-progress.ts';
 
 const job = vi.hoisted(() => ({ phase: 'idle', parts: [], run() {}, cancel() {}, clear() {} }));
@@ -40,7 +41,8 @@ function analyse(text: string): void {
 describe('My cluster', () => {
   it('asks nothing while there is only the example, or a report that the text gives again', async () => {
     open(<MyCluster lang="en" />);
-    press('Load example', 'Clear');
+    press('Load example');
+    press('Clear');
     expect(field(BOX).value).toBe('');
     analyse(outputOf('depot'));
     analyse(outputOf('harbour'));
@@ -87,7 +89,8 @@ describe('My cluster', () => {
 
   it('keeps the report of a link until the reader agrees to clear it', async () => {
     open(<MyCluster lang="en" />, linkTo('depot'));
-    press('Analyse', 'Clear');
+    press('Analyse');
+    press('Clear');
     await decline();
     expect([shown('#mc-title'), location.hash]).toEqual([
       expect.stringContaining('depot'),

@@ -5,6 +5,7 @@ import LabCheck from '#widgets/activities/lab-check/LabCheck.tsx';
 import { EXAMPLE } from '#widgets/activities/my-cluster/example.ts';
 import MyCluster from '#widgets/activities/my-cluster/MyCluster.tsx';
 import { chooseFiles } from '../../support/choose-files.ts';
+import { press } from '../../support/dom.ts';
 
 const job = vi.hoisted(() => ({ phase: 'idle', parts: [], run() {}, cancel() {}, clear() {} }));
 vi.mock('#widgets/ui/job/useJob.ts', () => ({ useJob: () => job }));
@@ -21,21 +22,21 @@ afterEach(() => {
 it('shows the report of My cluster only under its own text', () => {
   const report = () => page().queryByRole('heading', { name: /^Report for/ })?.textContent;
   render(<MyCluster lang="en" />);
-  fireEvent.click(page().getByText('Load example'));
+  press('Load example');
   expect(report()).toContain('office');
   type(`${EXAMPLE}x`);
   expect([report(), notice()?.textContent]).toEqual([undefined, expect.stringContaining('“Analyse”')]);
   type(EXAMPLE);
   expect([report(), notice()]).toEqual([expect.stringContaining('office'), null]);
   type(EXAMPLE.replaceAll('office', 'depot'));
-  fireEvent.click(page().getByText('Analyse'));
+  press('Analyse');
   expect([report(), notice()]).toEqual([expect.stringContaining('depot'), null]);
 });
 
 it('drops a refusal with the text that caused it', () => {
   render(<MyCluster lang="en" />);
   type('hello');
-  fireEvent.click(page().getByText('Analyse'));
+  press('Analyse');
   expect(page().getByRole('alert').textContent).not.toBe('');
   type(EXAMPLE);
   expect(page().getByRole('alert').textContent).toBe('');

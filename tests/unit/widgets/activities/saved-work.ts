@@ -10,7 +10,7 @@ import { reportProgressProblems } from '#site/client/progress-notice.ts';
 import { refusedEntries } from '#widgets/ui/frame/unsaved.ts';
 import { progressStore } from '#widgets/ui/progress/store.ts';
 import { FakeChannel } from '../../support/channels.ts';
-import { enter, fill, find, PROMPT, press, until, untilText } from '../workbench/page.tsx';
+import { enter, fill, find, PROMPT, until, untilText, waitAndPress } from '../workbench/page.tsx';
 
 const storedText = () => Object.values(localStorage).join();
 
@@ -61,7 +61,7 @@ export async function expectHandOver(saveInOtherTab: () => void): Promise<void> 
   expect(find(PROMPT)).toBeNull();
   expect(storedText()).toContain('echo first');
 
-  await press('Continue here');
+  await waitAndPress('Continue here');
   await untilOutput('first');
   await echo('second');
   await until(() => expect(storedText()).toContain('echo second'));
@@ -71,7 +71,7 @@ export async function expectHandOver(saveInOtherTab: () => void): Promise<void> 
   await untilText('.continue-here', 'another tab');
   saveInOtherTab();
   const stored = storedText();
-  await press('Continue here');
+  await waitAndPress('Continue here');
   expect(reload).toHaveBeenCalledOnce();
   await untilText('.continue-here', 'Your saved work was changed');
   expect(storedText()).toBe(stored);

@@ -21,11 +21,11 @@ const descriptionOf = (input) =>
     .split(' ')
     .map((id) => document.getElementById(id)?.textContent)
     .join(' ');
-const press = (key) => act(() => userEvent.keyboard(key, { delay: null }));
+const pressKeys = (key) => act(() => userEvent.keyboard(key, { delay: null }));
 
 async function type(input, text) {
   act(() => input.focus());
-  for (const key of ['{Control>}a{/Control}', ...text]) await press(key);
+  for (const key of ['{Control>}a{/Control}', ...text]) await pressKeys(key);
 }
 
 beforeEach(() => adoptParts(''));
@@ -52,7 +52,7 @@ describe('the calculator', () => {
       ['mtbf', '999 h', ['99.9', '8.76 h', '43.8 min', '999', '1'], /Availability/],
     ]) {
       await type(field(name), typed);
-      await press('{Enter}');
+      await pressKeys('{Enter}');
       expect(values()).toEqual(expected);
       expect(page().getByRole('radio', { name: follows }).checked).toBe(true);
     }
@@ -73,7 +73,7 @@ describe('the calculator', () => {
     await type(field('mtbf'), '3');
     expect(document.querySelector('.calc-before')).toBeNull();
     act(() => field('goal').focus());
-    await press('{Tab}');
+    await pressKeys('{Tab}');
     await type(field('mttr'), '24');
     expect(field('goal').value).toBe('99.9088');
   });

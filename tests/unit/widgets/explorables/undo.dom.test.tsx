@@ -7,7 +7,8 @@ import Planner from '#widgets/explorables/availability/cluster-planner/ClusterPl
 import OutageTimeline from '#widgets/explorables/availability/outage-timeline/OutageTimeline.tsx';
 import CapacityCalculator from '#widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
 import { adoptParts } from '#widgets/ui/frame/address.ts';
-import { button, chooseInMenu, leave, open, press, reload, reset, unfold } from './widget-page.ts';
+import { press } from '../../support/dom.ts';
+import { button, chooseInMenu, leave, open, reload, reset, unfold } from './widget-page.ts';
 
 // Unlike a browser, happy-dom reports a cancelled animation as an unhandled rejection.
 beforeAll(() => {
@@ -84,7 +85,7 @@ describe('a block diagram with a typed value', () => {
     reload();
     undo();
     expect([values(), location.hash]).toEqual([entered, link]);
-    chooseInMenu('Redo');
+    chooseInMenu('Redo the change');
     expect(decodeURIComponent(location.hash)).toBe(replaced);
   });
 

@@ -3,7 +3,7 @@ import { act, cleanup, fireEvent, render } from '@testing-library/preact/pure';
 import type { JSX } from 'preact';
 import { expect, onTestFinished, vi } from 'vitest';
 import { adoptParts } from '#widgets/ui/frame/address.ts';
-import { stubProperty } from '../../support/dom.ts';
+import { nameOf, press, stubProperty } from '../../support/dom.ts';
 
 type Name = string | RegExp;
 
@@ -11,20 +11,18 @@ const SUMMARY_DELAY_MS = 500;
 
 const textOf = (element: Element | null) => (element?.textContent ?? '').replace(/\s+/g, ' ').trim();
 
-function nameOf(control: HTMLElement): string {
+function labelOf(control: HTMLElement): string {
   const label =
     control.closest('label') ?? (control.id ? document.querySelector(`[for="${control.id}"]`) : null);
-  const copy = (label ?? control).cloneNode(true) as HTMLElement;
-  for (const hidden of copy.querySelectorAll('[aria-hidden="true"]')) hidden.remove();
-  return control.getAttribute('aria-label')?.replace(/\s+/g, ' ') ?? textOf(copy);
+  return nameOf(control.hasAttribute('aria-label') ? control : (label ?? control));
 }
 
 /** The first control whose name begins with this string, or matches this pattern. */
 function find(selector: string, name: Name): HTMLInputElement {
   const controls = [...document.querySelectorAll<HTMLInputElement>(selector)];
   const matches = (text: string) => (typeof name === 'string' ? text.startsWith(name) : name.test(text));
-  const found = controls.find((control) => matches(nameOf(control)));
-  if (!found) throw new Error(`“${name}” is not among: ${controls.map(nameOf).join(' | ')}`);
+  const found = controls.find((control) => matches(labelOf(control)));
+  if (!found) throw new Error(`“${name}” is not among: ${controls.map(labelOf).join(' | ')}`);
   return found;
 }
 
@@ -32,14 +30,6 @@ export const button = (name: Name) => find('button, [role="button"]', name);
 export const field = (name: Name) => find('input[type="text"], textarea', name);
 export const list = (name: Name) => find('select', name);
 export const slider = (name: Name) => find('[type="range"]', name);
-
-export function press(...names: Name[]): void {
-  for (const name of names) {
-    const control = button(name);
-    act(() => control.focus());
-    fireEvent.click(control);
-  }
-}
 
 export const tick = (name: Name) => act(() => find('[type="checkbox"], [type="radio"]', name).click());
 export const choose = (name: Name, value: string) => fireEvent.change(list(name), { target: { value } });
@@ -69,7 +59,8 @@ export function unfold(): void {
 export function chooseInMenu(name: Name): void {
   // The DOM of these tests has no popovers.
   stubProperty(HTMLElement.prototype, 'showPopover', () => {});
-  press(/^(More actions|Weitere Aktionen)/, name);
+  press(/^(More actions|Weitere Aktionen)/);
+  press(name);
 }
 
 export const reset = () => chooseInMenu(/^(Reset|Zurücksetzen)$/);

@@ -6,7 +6,7 @@ import { playGame } from '#course/models/shop-game/play.ts';
 import ShopGame from '#widgets/figures/shop-game/ShopGame.tsx';
 import { adoptParts } from '#widgets/ui/frame/address.ts';
 import { progressStore } from '#widgets/ui/progress/store.ts';
-import { playFrames, setInView } from '../../support/dom.ts';
+import { playFrames, press, setInView } from '../../support/dom.ts';
 
 vi.mock('#widgets/figures/shop-game/useRounds.ts', async () => {
   const { useMemo } = await import('preact/hooks');
@@ -23,7 +23,6 @@ const start = playGame(NEW_GAME);
 const page = () => within(document.body);
 const asked = () => document.querySelector('.live-ask').textContent;
 const finishRound = () => playFrames(7000);
-const press = (name: string) => fireEvent.click(page().getAllByRole('button', { name })[0]);
 
 function open(hash = '') {
   cleanup();

@@ -7,20 +7,12 @@ import { isPictureKey } from '#course/quiz/key.ts';
 import Practice from '#widgets/study/practice/Practice.tsx';
 import { adoptParts } from '#widgets/ui/frame/address.ts';
 import { progressStore } from '#widgets/ui/progress/store.ts';
-import {
-  begin,
-  CATALOG,
-  finish,
-  planOf,
-  questionOf,
-  right,
-  wrong,
-} from '../../course/practice/learner.ts';
+import { begin, CATALOG, finish, planOf, questionOf, right, wrong } from '../../course/practice/learner.ts';
 import { noon } from '../../course/practice/small-course.ts';
-import { LOADING, serveQuestions } from '../../released/questions.ts';
-import { stubProperty } from '../../support/dom.ts';
+import { serveQuestions } from '../../released/questions.ts';
+import { press, stubProperty } from '../../support/dom.ts';
 import { agree, decline } from '../../support/question.ts';
-import { button, open, press, reload, shown } from '../explorables/widget-page.ts';
+import { button, open, reload, shown } from '../explorables/widget-page.ts';
 import { prepareProgress } from './saved-progress.ts';
 
 prepareProgress();
@@ -45,7 +37,7 @@ const see = (selector, text = '') =>
   vi.waitFor(() => {
     expect(find(selector), selector).not.toBeNull();
     expect(shown(selector)).toContain(text);
-  }, LOADING);
+  });
 const stored = () => readRound(progressStore.record);
 const currentKey = () => stored().round.queue[stored().round.at];
 
@@ -59,16 +51,17 @@ it('leads a newcomer through a round with a second try, which survives a reload 
   vi.setSystemTime(noon() + 11.9 * HOUR_MS);
   openPage();
   expect(shown('.practice-start')).toContain('8 questions on the topics of the tour');
-  press('Today’s practice');
+  press(/^Today’s practice/);
   await see('form.question');
   await answerPicture(currentKey(), wrong);
   reload();
   await see('form.question[data-verdict="wrong"]');
-  press('Next', 'Close');
+  press('Next');
+  press(/^Close/);
   vi.setSystemTime(noon() + 12.1 * HOUR_MS);
   reload();
   expect(shown('.practice-start')).toContain('8 questions are left');
-  press('Continue');
+  press('Continue the round');
   for (let left = 7; left > 0; left--) {
     await answerPicture(currentKey(), right);
     press('Next');
@@ -90,7 +83,7 @@ it('offers a new round in place of one that was left yesterday', async () => {
   expect(shown('.practice-start')).toContain('Continue the round');
   vi.setSystemTime(noon(1));
   reload();
-  press('Today’s practice');
+  press(/^Today’s practice/);
   await see('form.question');
   expect(stored().startedAt).toBeGreaterThanOrEqual(noon(1));
 });
@@ -131,7 +124,7 @@ it('asks before a round on one block ends a round with answers', async () => {
   expect(stored().round).toMatchObject({ seed: round.seed, given });
   press('Practise this');
   await agree();
-  await vi.waitFor(() => expect(stored().block).toBe('A'), LOADING);
+  await vi.waitFor(() => expect(stored().block).toBe('A'));
 });
 
 it('practises one block, and keeps the schedule of a card that shows its meaning first', async () => {
@@ -173,7 +166,8 @@ it('credits today’s puzzle, and copies a link that opens it', async () => {
   const { hash } = location;
   await answerPicture(hash.split(':')[1], right);
   await vi.waitFor(() => expect(progressStore.get('practice', 'puzzle')).toBeDefined());
-  press('Close', 'Send it');
+  press(/^Close/);
+  press('Send it to a colleague');
   await see('.practice-puzzle', 'Link copied');
   expect([shown('.practice-puzzle'), new URL(writeText.mock.calls[0][0]).hash]).toEqual([
     expect.stringContaining('You have solved'),
@@ -190,8 +184,8 @@ it('leads a stranger from a linked case to the tour, and a learner to today’s 
   reload();
   await answerPicture(EXAMPLE, right);
   expect(progressStore.get('practice', 'puzzle')).toBeUndefined();
-  press('Today’s practice');
-  await vi.waitFor(() => expect(stored()).toBeDefined(), LOADING);
+  press(/^Today’s practice/);
+  await vi.waitFor(() => expect(stored()).toBeDefined());
 });
 
 it.each([

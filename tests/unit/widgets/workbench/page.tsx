@@ -12,13 +12,12 @@ import Begin from '#widgets/workbench/cluster-form/Begin.tsx';
 import FreeWorkbench from '#widgets/workbench/FreeWorkbench.tsx';
 import { chooseInputMode, inputMode } from '#widgets/workbench/input-mode.ts';
 import { loadAllPrograms, pageScenes } from '#widgets/workbench/scene/page-scenes.ts';
-import { stubProperty } from '../../support/dom.ts';
+import { named, press, stubProperty } from '../../support/dom.ts';
+import { WAIT_MS } from '../../support/long-waits.ts';
 
 await loadAllPrograms();
 
 const STEP_MS = 100;
-/** In real time, because the first test of a file waits for modules to load. */
-const PATIENCE_MS = 30_000;
 
 async function letTimePass(): Promise<void> {
   await vi.advanceTimersByTimeAsync(STEP_MS);
@@ -27,7 +26,7 @@ async function letTimePass(): Promise<void> {
 
 /** Lets time pass until `check` no longer throws, and returns its result. */
 export async function until<T>(check: () => T): Promise<T> {
-  const deadline = vi.getRealSystemTime() + PATIENCE_MS;
+  const deadline = vi.getRealSystemTime() + WAIT_MS;
   for (;;) {
     try {
       return check();
@@ -47,27 +46,16 @@ export const textsOf = (selector: string): string[] => findAll(selector).map(pla
 export const untilText = (selector: string, text: string | RegExp) =>
   until(() => expect(textsOf(selector).join('\n'), selector).toMatch(text));
 
-/** Finds an element by its label or text. That is far cheaper than `getByRole` on a tree of this size. */
-export function named(name: string | RegExp, selector = 'button, summary'): HTMLInputElement {
-  const candidates = findAll(selector);
-  const names = candidates.map((one) => one.getAttribute('aria-label') ?? plainText(one));
-  const index = names.findIndex((one) => (typeof name === 'string' ? one === name : name.test(one)));
-  if (index < 0) throw new Error(`No "${selector}" is named ${name}. There are: ${names.join(' | ')}`);
-  return candidates[index];
-}
-
 const untilFound = (selector: string) => until(() => named(/^/, selector));
 
-async function clickOn(element: HTMLElement): Promise<void> {
-  element.focus();
-  fireEvent.click(element);
+/** Waits for a button to appear, presses it, and lets the workbench react. */
+export async function waitAndPress(name: string | RegExp, selector?: string): Promise<void> {
+  await until(() => named(name, selector));
+  press(name, selector);
   await letTimePass();
 }
 
-export const press = async (name: string | RegExp, selector?: string) =>
-  clickOn(await until(() => named(name, selector)));
-
-export const click = async (selector: string) => clickOn(await untilFound(selector));
+export const click = (selector: string) => waitAndPress(/^/, selector);
 
 /** Clicks a control of the web interface, such as `tree:datacenter`. */
 export const useControl = (name: string) => click(`[data-control="${name}"]`);
@@ -93,7 +81,7 @@ export async function enter(line: string): Promise<void> {
 
 export async function chooseInMenu(name: string): Promise<void> {
   if (find('.wb-menu > button').getAttribute('aria-expanded') !== 'true') await click('.wb-menu > button');
-  await press(name, '.wb-menu :is(button, summary)');
+  await waitAndPress(name, '.wb-menu :is(button, summary)');
 }
 
 export async function copyLink(): Promise<string> {

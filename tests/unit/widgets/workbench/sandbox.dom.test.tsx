@@ -2,6 +2,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { encodeRun } from '#course/run/saved-run.ts';
 import { DUAL_NODE } from '#course/start/presets.ts';
+import { named } from '../../support/dom.ts';
 import {
   chooseInMenu,
   closePage,
@@ -10,13 +11,12 @@ import {
   fieldOf,
   fill,
   find,
-  named,
   openWorkbench,
-  press,
   runIn,
   textsOf,
   until,
   untilText,
+  waitAndPress,
 } from './page.tsx';
 
 afterEach(closePage);
@@ -24,13 +24,13 @@ afterEach(closePage);
 const DESCRIPTION = '.pic-description';
 const DISCARD = 'Discard and start again';
 
-const cutPower = (host: string) => press(new RegExp(`^Cut power: .*${host}$`));
+const cutPower = (host: string) => waitAndPress(new RegExp(`^Cut power: .*${host}$`));
 const untilPower = (node: string, power: 'on' | 'off') =>
   until(() => expect(find(`[data-node="${node}"]`)?.dataset.power).toBe(power));
 
 async function buildThreeNodes(): Promise<void> {
   await fill(fieldOf('Nodes'), '3');
-  await press('Build this cluster');
+  await waitAndPress('Build this cluster');
 }
 
 it('the description predicts when a lost guest will be back', async () => {
@@ -61,7 +61,7 @@ it('a link has the chosen cluster and its fault, also in the form, the timeline 
   expect(textsOf('.term-tabs [role=tab]')).toEqual(['PMX1', 'PMX2', 'PMX3']);
   expect(find('.wb-prose').dataset.cluster).toBe('other');
   await untilText('[data-pane=timeline]', 'PMX3');
-  await press(/pmx1:8006/);
+  await waitAndPress(/pmx1:8006/);
   await untilText('[role=treeitem]', /^PMX3/m);
   await untilPower('PMX3', 'off');
 });
@@ -72,7 +72,7 @@ it('a link opens at the speed at which it was copied, or paused', async () => {
   await fill('.wb-controls select', '60');
   await openWorkbench({ run: runIn(await copyLink()) });
   await until(() => expect(find('.wb-controls select').value).toBe('60'));
-  await press('Pause', '.wb-play');
+  await waitAndPress('Pause', '.wb-play');
   await openWorkbench({ run: runIn(await copyLink()) });
   await untilPower('PMX1', 'off');
   expect(textsOf('.wb-play')).not.toContain('Pause');
@@ -83,10 +83,10 @@ it('Reset asks first, and keeps the chosen cluster', async () => {
   await buildThreeNodes();
   await cutPower('PMX3');
   await chooseInMenu('Reset');
-  await press('Cancel');
+  await waitAndPress('Cancel');
   await untilPower('PMX3', 'off');
   await chooseInMenu('Reset');
-  await press(DISCARD);
+  await waitAndPress(DISCARD);
   await untilPower('PMX3', 'on');
 });
 
@@ -106,19 +106,19 @@ it('a link from a simulator that behaved differently says so', async () => {
 it('in Click mode the terminal stays open while it is used, and collapses when another tab is chosen', async () => {
   const size = () => find('.wb-panes').dataset.terminalSize;
   await openWorkbench({ mode: 'click' });
-  await press('Cluster', '.wb-view-tabs button');
+  await waitAndPress('Cluster', '.wb-view-tabs button');
   expect(size()).toBe('collapsed');
-  await press(/^PMX2/, '.term-tabs [role=tab]');
+  await waitAndPress(/^PMX2/, '.term-tabs [role=tab]');
   expect(size()).toBe('normal');
   await fill('.term-entry input', 'hostname');
-  await press('Pool', '.wb-view-tabs button');
+  await waitAndPress('Pool', '.wb-view-tabs button');
   expect(size()).toBe('normal');
   await enter('hostname');
   await untilText('.term-status', 'exit code 0');
   expect(size()).toBe('normal');
-  await press('Terminal', '.wb-view-tabs button');
+  await waitAndPress('Terminal', '.wb-view-tabs button');
   expect(size()).toBe('large');
-  await press('Cluster', '.wb-view-tabs button');
+  await waitAndPress('Cluster', '.wb-view-tabs button');
   expect(size()).toBe('collapsed');
   expect(named('Cluster', '.wb-view-tabs button').getAttribute('aria-pressed')).toBe('true');
 });

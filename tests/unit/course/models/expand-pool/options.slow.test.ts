@@ -163,7 +163,7 @@ it('gives the stated space, fault tolerance and way back for every way, also aft
   ];
   expect(wanted.filter((one) => !seen.has(one))).toEqual([]);
   expect(seen).not.toContain('widen 2.1');
-}, 240_000);
+});
 
 it('quotes the simulator for every wish', async () => {
   const isNeeded = quota(5);
@@ -200,4 +200,4 @@ it('quotes the simulator for every wish', async () => {
     'single runs',
     'wider refused',
   ]);
-}, 240_000);
+});

@@ -52,4 +52,4 @@ it('draws every disk once, loses no block, and survives exactly the failures tha
     }),
     { seed: testSeed(63), numRuns: 100 },
   );
-}, 60_000);
+});

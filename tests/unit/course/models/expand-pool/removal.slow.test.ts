@@ -77,4 +77,4 @@ it('gives the verdict and the message of zpool remove for every vdev and disk of
   const outcomes =
     'remove remove-special release not-top-level last-vdev no-space raidz-present ashift-differs no-removal checkpoint';
   expect(seen).toEqual(new Set([...outcomes.split(' '), 'busy: missing-disk', 'busy: removal']));
-}, 120_000);
+});

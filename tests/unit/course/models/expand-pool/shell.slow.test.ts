@@ -157,7 +157,7 @@ it('agrees with zpool on layouts, refusals, capacities and failures', async () =
     'spare steps in',
   ];
   expect(wanted.filter((outcome) => !roles.has(outcome))).toEqual([]);
-}, 180_000);
+});
 
 it.each(SOLUTIONS)(
   'gives the capacity shown when the commands of "%s" are pasted into the shell',

@@ -8,10 +8,10 @@ import { diskCatalogue } from '#course/models/pool-setup/design.ts';
 import { LANGUAGES } from '#i18n/language.ts';
 import { PlanAnswer } from '#widgets/explorables/zfs/expand-pool/PlanAnswer.tsx';
 import { htmlIn } from '../../../support/language.ts';
+import { openShell } from '../../../support/shell.ts';
 import { viewOf } from '../expand-pool/planned.ts';
 import { WorkingCluster } from './cluster.ts';
 import { copiedLines, MORE_PARITY, plannerSandboxStart } from './planner.ts';
-import { openShell } from '../../../support/shell.ts';
 
 const CREATE = copiedLines(viewOf(MORE_PARITY));
 const ADD_STORAGE = 'pvesm add zfspool moved --pool tank2';

@@ -148,4 +148,4 @@ it('plans for random pools', async () => {
     'remove',
     'replace',
   ]);
-}, 300_000);
+});

@@ -137,5 +137,4 @@ it.each(SETS.map((without) => [without]))(
       for (const second of seconds) repairInEachOrder(step(one, second), seen);
     }
   },
-  300_000,
 );

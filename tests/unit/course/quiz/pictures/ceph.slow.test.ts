@@ -90,7 +90,7 @@ describe('Ceph', () => {
       }
       shapes.add(cephCases.shape(facts));
     }
-  }, 200_000);
+  });
 
   it.each([
     [

@@ -81,7 +81,7 @@ it('marks the last order that the simulated replica has', () => {
       );
     }
   }
-}, 180_000);
+});
 
 it('refuses runs that overlap, or that follow one which is still running', () => {
   const accepts = (...runs) =>

@@ -68,19 +68,15 @@ describe('growing and shrinking a pool', () => {
   it.each([
     ['grow', growingPlaces],
     ['remove', removableVdevs],
-  ])(
-    'has the simulator’s answer to each case (%s)',
-    (task, play) => {
-      for (const facts of casesAndExamples('expansion').filter((one) => one.task === task)) {
-        const options = expansion.ask(facts, 'en').options.filter(({ id }) => id !== NONE);
-        expect(
-          options.map(({ right }) => right),
-          JSON.stringify(facts),
-        ).toEqual(play(facts));
-      }
-    },
-    120_000,
-  );
+  ])('has the simulator’s answer to each case (%s)', (task, play) => {
+    for (const facts of casesAndExamples('expansion').filter((one) => one.task === task)) {
+      const options = expansion.ask(facts, 'en').options.filter(({ id }) => id !== NONE);
+      expect(
+        options.map(({ right }) => right),
+        JSON.stringify(facts),
+      ).toEqual(play(facts));
+    }
+  });
 
   const mirror = (...disks) => ({ kind: 'mirror', disks });
 

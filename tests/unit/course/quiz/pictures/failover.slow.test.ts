@@ -48,7 +48,7 @@ describe('the shop’s fate', () => {
     const cases = [...examples, ...bankCases('failover').map(({ facts }) => facts)];
     for (const facts of cases.flatMap((one) => [one, failover.twin(one, 'en').facts]))
       expect.soft(outcomesOf(facts), JSON.stringify(facts)).toEqual([answerTo(facts)]);
-  }, 300_000);
+  });
 
   it.each(CASE_LEVELS)('does not reward the guess that the shop stays where it is (level %i)', (level) => {
     const cases = bankCases('failover').flatMap((one) => (one.level === level ? one.facts : []));

@@ -20,7 +20,7 @@ describe('maintenance', () => {
       expect(answerOf(family.ask(facts, 'en')), name).toBe(safe.map((node) => node.name).join(' ') || NONE);
     }
     expect(played.size).toBeGreaterThanOrEqual(200);
-  }, 200_000);
+  });
 
   it('asks only where the HA master and the timers do not decide whether the other nodes go on', () => {
     for (const facts of askedCases('maintenance', family))
@@ -28,7 +28,7 @@ describe('maintenance', () => {
         const outcomes = new Set(runsWithout(facts, name).map(({ othersRan }) => othersRan));
         expect(outcomes.size, JSON.stringify(facts)).toBe(1);
       }
-  }, 120_000);
+  });
 
   it('needs no knowledge of quorum at level 1', () => {
     const easy = bankCases('maintenance').filter(({ level }) => level === 1);

@@ -89,31 +89,27 @@ function replay(command, states, master, phase) {
   return { master, lines, truths: TRUTHS[command](simulation.world, lines) };
 }
 
-it.each(Object.keys(TRUTHS))(
-  'marks the line of %s that the World confirms',
-  (command) => {
-    const played = new Map();
-    for (const facts of askedCases('output', output).filter((one) => one.command === command)) {
-      const states = statesOf(facts);
-      const masters = command === 'ha-manager' ? NODES : [undefined];
-      const key = states.join();
-      if (!played.has(key))
-        played.set(
-          key,
-          masters.flatMap((master) => PHASES.map((phase) => replay(command, states, master, phase))),
-        );
-      expect(played.get(key)[0].lines).toEqual(facts.lines);
-      const marked = output.ask(facts, 'en').options.map(({ right }) => right);
-      for (const { lines, truths, master } of played.get(key)) {
-        // While a failed node is the master, nobody sets the state `fence`. That output is not the one in the picture.
-        const hasFailed = ['fence', 'recovery'].includes(states[NODES.indexOf(master) - 1]);
-        if (hasFailed && states.includes('fence') && !lines.join().includes('fence')) continue;
-        expect(truths[facts.ask], `${facts.ask} ${key} ${master}`).toEqual(marked);
-      }
+it.each(Object.keys(TRUTHS))('marks the line of %s that the World confirms', (command) => {
+  const played = new Map();
+  for (const facts of askedCases('output', output).filter((one) => one.command === command)) {
+    const states = statesOf(facts);
+    const masters = command === 'ha-manager' ? NODES : [undefined];
+    const key = states.join();
+    if (!played.has(key))
+      played.set(
+        key,
+        masters.flatMap((master) => PHASES.map((phase) => replay(command, states, master, phase))),
+      );
+    expect(played.get(key)[0].lines).toEqual(facts.lines);
+    const marked = output.ask(facts, 'en').options.map(({ right }) => right);
+    for (const { lines, truths, master } of played.get(key)) {
+      // While a failed node is the master, nobody sets the state `fence`. That output is not the one in the picture.
+      const hasFailed = ['fence', 'recovery'].includes(states[NODES.indexOf(master) - 1]);
+      if (hasFailed && states.includes('fence') && !lines.join().includes('fence')) continue;
+      expect(truths[facts.ask], `${facts.ask} ${key} ${master}`).toEqual(marked);
     }
-  },
-  180_000,
-);
+  }
+});
 
 it('refuses lines that the command does not print, and a question with two answers', () => {
   const accepts = (...states) => {

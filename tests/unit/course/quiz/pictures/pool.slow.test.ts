@@ -41,7 +41,7 @@ describe('the disks that must not fail next', () => {
         JSON.stringify(facts),
       ).toEqual(options.map(({ id, right }) => [id, right]));
     }
-  }, 120_000);
+  });
 
   it.each([
     ['a lost vdev', { failed: ['sda', 'sdb'] }],

@@ -62,7 +62,7 @@ describe('quorum after a split', () => {
             nodes.map(({ id }) => tallyOf(networkOf(facts), id).votes),
           ]);
       }
-  }, 300_000);
+  });
 
   it('refuses a QDevice with an odd number of nodes, and nodes that are missing or listed twice', () => {
     const trio = { upper: [1], lower: [2, 3], off: [], cut: [], split: true, qdevice: 'none' };

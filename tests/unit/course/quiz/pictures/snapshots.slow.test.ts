@@ -50,7 +50,7 @@ describe('the blocks that a deletion frees', () => {
       const right = snapshots.ask(facts, 'en').options.flatMap(({ id, right }) => (right ? id : []));
       expect(right, JSON.stringify(facts)).toEqual(freed.length > 0 ? freed : [NONE]);
     }
-  }, 120_000);
+  });
 
   it.each([
     ['a snapshot that does not exist', { deleted: ['tue'] }],

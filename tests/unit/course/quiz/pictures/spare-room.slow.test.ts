@@ -45,7 +45,7 @@ describe('spare room', () => {
         JSON.stringify(facts),
       ).toEqual(guests.map(({ home, target }) => [target ?? home, target !== undefined]));
     }
-  }, 120_000);
+  });
 
   it('asks only about clusters in which HA restarts the guests of any failed node', () => {
     for (const facts of askedCases('spare-room', family))
@@ -54,7 +54,7 @@ describe('spare room', () => {
           runsWithout(facts, name).filter((run) => !run.othersRan || !run.isRestarted),
           JSON.stringify(facts),
         ).toEqual([]);
-  }, 120_000);
+  });
 
   it('explains a VM that is larger than every gap by the gaps, not by their sum', () => {
     const asked = family.ask({ nodes: ['vm16 free16', 'vm24 free16', 'vm16 free16'] }, 'en');

@@ -64,7 +64,7 @@ describe('single points of failure', () => {
       for (const part of facts.parts)
         expect.soft(closings(facts, part), `${part} in ${JSON.stringify(facts)}`).toEqual([part === answer]);
     }
-  }, 300_000);
+  });
 
   it('are of every kind', () => {
     const kinds = cases().map((facts) => answerOf(weakPoint.ask(facts, 'en')).replace(/\d/, ''));

@@ -6,8 +6,8 @@ import { CASE_SOURCES } from '#course/quiz/pictures/sources.ts';
 import { startSimulation } from '#shell/simulation.ts';
 import { zfsSandboxName } from '#simulator/scenarios/zfs-sandbox-name.ts';
 import { pictureEntries } from '#site/quizzes/pictures.ts';
-import { bankCases } from './cases.ts';
 import { openShell } from '../../../support/shell.ts';
+import { bankCases } from './cases.ts';
 
 export const TB = 1e12;
 export const diskName = (slot) => `sd${String.fromCharCode(97 + slot)}`;

@@ -6,9 +6,7 @@ const on = openShell('pair-qdevice');
 on.open('PMX1');
 
 function completions(line: string): string[] {
-  return completeLine(on.world, on.session('PMX1'), line).candidates.map(
-    (candidate) => candidate.text,
-  );
+  return completeLine(on.world, on.session('PMX1'), line).candidates.map((candidate) => candidate.text);
 }
 
 describe('tab completion', () => {

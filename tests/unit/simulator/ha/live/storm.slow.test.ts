@@ -8,9 +8,7 @@ const STORMS = 72;
 const FAULTS_MIN = 15;
 
 describe('one-hour storms', () => {
-  it('have at least fifteen faults each, break no invariant, and can be repaired', {
-    timeout: 600_000,
-  }, () => {
+  it('have at least fifteen faults each, break no invariant, and can be repaired', () => {
     const bad = testSeeds(STORMS, 1).flatMap((seed) => {
       const { violation, kinds } = playStorm(makeStorm(seed));
       const faults = Object.values(kinds).reduce((sum, times) => sum + times, 0);

@@ -128,7 +128,7 @@ describe('larger disks', () => {
       }),
       { numRuns: 500, seed: testSeed(6) },
     );
-  }, 60_000);
+  });
 });
 
 describe('special, log, cache and spare', () => {

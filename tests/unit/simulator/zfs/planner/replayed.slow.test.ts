@@ -136,4 +136,4 @@ it('random plans give the promised layout, and the promised capacity to the byte
       'rebuild',
     ]),
   );
-}, 120_000);
+});

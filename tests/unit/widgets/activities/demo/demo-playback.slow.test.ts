@@ -182,9 +182,7 @@ describe('saved runs', () => {
     },
   );
 
-  it('continue after the failover from a released link, which has no position', {
-    timeout: 30_000,
-  }, async () => {
+  it('continue after the failover from a released link, which has no position', async () => {
     const indexOf = (step: string) => liveDemo.steps.findIndex(({ id }) => id === step);
     const [link] = samplesOf('run')
       .filter(({ name }) => name === 'live demo before the failure')

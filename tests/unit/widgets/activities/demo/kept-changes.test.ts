@@ -151,4 +151,4 @@ it('asks for a host that the script needs, and does not take a migration for its
   await power('power-off', 'PMX2');
   playback.handBack();
   expect(notice()).toMatch(/^Schalten Sie PMX2 ein/);
-}, 60_000);
+});

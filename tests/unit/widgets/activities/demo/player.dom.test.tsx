@@ -3,17 +3,17 @@ import { expect, it, vi } from 'vitest';
 import { loadExercise } from '#site/exercises/index.ts';
 import Demo from '#widgets/activities/demo/Demo.tsx';
 import { outlineOf } from '#widgets/activities/demo/outline.ts';
+import { named } from '../../../support/dom.ts';
 import {
   fill,
   find,
-  named,
   newName,
   openPage,
-  press,
   spoken,
   textsOf,
   until,
   untilText,
+  waitAndPress,
 } from '../../workbench/page.tsx';
 import { untilStep } from './until-step.ts';
 
@@ -58,7 +58,7 @@ it('opens the short version on the running shop, and the full one on the empty s
     'picture',
     'This shop runs on the server PMX1. We pull its plug.',
   ]);
-  await press('Full');
+  await waitAndPress('Full');
   await untilStep('look-around', 'ready');
   await untilText('.demo-opening', /Play · \d\d.min/);
   await until(() => expect(picture()).toBe('PMX1; PMX2'));
@@ -69,14 +69,14 @@ it('gives the whole workbench to a viewer who takes over, and the stage back to 
   await untilStep('plug', 'done');
   expect(stage()).toBe('both');
   expect(textsOf('.term-log mark')).toEqual(['Total votes: 2', 'Flags: Quorate Qdevice']);
-  await press('Take over');
+  await waitAndPress('Take over');
   await until(() => expect(find('[data-part="guest PMX1 100"]')).not.toBeNull());
   expect([stage(), find('.demo-picture'), find('[data-pane=timeline]')?.tagName]).toEqual([
     null,
     null,
     expect.any(String),
   ]);
-  await press('Return to demo');
+  await waitAndPress('Return to demo');
   await until(() => expect(stage()).toBe('both'));
 });
 
@@ -93,12 +93,12 @@ it('seeks by key, plays the failover at the chosen speed, and then shows how it 
   await until(() => expect(location.hash).toMatch(/step:recovery,form:type,version:short$/));
 
   await fill('.demo-speed', '2');
-  await press('Run step');
-  await press('Pause');
+  await waitAndPress('Run step');
+  await waitAndPress('Pause');
   const from = elapsedSeconds();
   await vi.advanceTimersByTimeAsync(2000);
   expect(elapsedSeconds()).toBe(from);
-  await press('Play');
+  await waitAndPress('Play');
   await vi.advanceTimersByTimeAsync(4000);
   expect(elapsedSeconds() - from).toBeOneOf([8, 9]);
 
@@ -130,7 +130,7 @@ it('fills the window from its first use in a lesson, and ends with the lesson’
   expect(find('[data-full-size]')).not.toBeNull();
   fireEvent.keyDown(find('[role=slider]'), { key: 'End' });
   await untilStep(ids[1], 'done');
-  await press('Back to the lesson');
+  await waitAndPress('Back to the lesson');
   expect(document.activeElement).toBe(named('Play again'));
   expect(find('[data-full-size]')).toBeNull();
 });

@@ -14,8 +14,6 @@ import { yieldToPage } from '#widgets/workbench/scene/script-target.ts';
 import { TerminalController } from '#widgets/workbench/terminal/terminal-controller.ts';
 import { openScene } from '../../workbench/scene/open-scene.ts';
 
-vi.setConfig({ testTimeout: 120_000 });
-
 const { steps } = await loadExercise('live-demo', 'en');
 const prepared = await preparedDemo('en');
 const fromBuild: StepFiles = async (name) => {

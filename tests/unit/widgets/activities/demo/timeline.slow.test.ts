@@ -1,5 +1,5 @@
 import { gunzipSync } from 'node:zlib';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { fingerprintOf } from '#course/base/fingerprint.ts';
 import { loadExercise } from '#site/exercises/index.ts';
 import { preparedDemo } from '#site/worlds/demo-steps.ts';
@@ -17,8 +17,6 @@ import { clusterView } from '#widgets/workbench/picture/model/index.ts';
 import { yieldToPage } from '#widgets/workbench/scene/script-target.ts';
 import { TerminalController } from '#widgets/workbench/terminal/terminal-controller.ts';
 import { openScene } from '../../workbench/scene/open-scene.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 const TICK_MS = 50;
 const { steps } = await loadExercise('live-demo', 'en');

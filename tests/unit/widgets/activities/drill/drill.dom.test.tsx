@@ -13,10 +13,10 @@ import {
   find,
   findAll,
   openPage,
-  press,
   textsOf,
   until,
   untilText,
+  waitAndPress,
 } from '../../workbench/page.tsx';
 
 afterEach(closePage);
@@ -29,8 +29,8 @@ async function openCase(number: number): Promise<void> {
 }
 
 async function answer(cause: string): Promise<void> {
-  await press(cause, '.guide form label');
-  await press('Answer and show the debrief');
+  await waitAndPress(cause, '.guide form label');
+  await waitAndPress('Answer and show the debrief');
 }
 
 it('a solution that was shown counts as help after a reset and a reload', async () => {
@@ -41,18 +41,18 @@ it('a solution that was shown counts as help after a reset and a reload', async 
     return openCase(number);
   };
   await openCase(number);
-  await press('Close ticket');
-  await press('Give up and close');
+  await waitAndPress('Close ticket');
+  await waitAndPress('Give up and close');
   await answer('I do not know.');
   await untilText('.guide h2:focus', 'Not resolved');
   expect(find('.guide-result')).toBeNull();
   await chooseInMenu('Reset');
   await untilText('.drill-ticket', 'Close ticket');
   await reload();
-  await press(a, '.term-tabs [role=tab]');
+  await waitAndPress(a, '.term-tabs [role=tab]');
   await enter(`zfs list -o space; zfs destroy ${pool}/import`);
   await until(() => expect(findAll('.guide-goals [data-met=false]')).toEqual([]));
-  await press('Close ticket');
+  await waitAndPress('Close ticket');
   await answer('A quota was limiting the whole pool.');
   await reload();
   await untilText('.drill-help', '1× solution shown');
@@ -61,7 +61,7 @@ it('a solution that was shown counts as help after a reset and a reload', async 
     '.guide-result',
     /You fixed the cause.*found no harm.*Reached: .*you named the wrong cause/,
   );
-  await press('Next: Clues');
+  await waitAndPress('Next: Clues');
   expect(findAll('.drill-clues [data-status=found]')).toHaveLength(1);
 });
 
@@ -71,7 +71,7 @@ it('the ticket folds when the learner types, opens for a hint, and then stays as
   expect([isOpen(), textsOf('.term-log')]).toEqual([true, ['']]);
   await enter('qm list');
   expect(isOpen()).toBe(false);
-  await press('Help: hint 1 of 3');
+  await waitAndPress('Help: hint 1 of 3');
   expect(isOpen()).toBe(true);
   await click('.term-keys button');
   await until(() => expect(isOpen()).toBe(false));

@@ -27,8 +27,8 @@ import {
   openPage,
   openWorkbench,
   PROMPT,
-  press,
   untilText,
+  waitAndPress,
 } from '../../workbench/page.tsx';
 import {
   changedRun,
@@ -81,7 +81,7 @@ it('a build that another tab begins stays there until the learner continues here
   saveInOtherTab(attemptAtBuild(102));
   dispatchEvent(new StorageEvent('storage', { key: 'quorate.record /' }));
   await untilText('.continue-here', 'another tab');
-  await press('Continue here');
+  await waitAndPress('Continue here');
   await echo('here');
 });
 

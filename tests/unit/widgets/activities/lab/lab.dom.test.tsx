@@ -2,7 +2,7 @@
 import { fireEvent } from '@testing-library/preact/pure';
 import { afterEach, expect, it } from 'vitest';
 import { progressStore } from '#widgets/ui/progress/store.ts';
-import { stubProperty } from '../../../support/dom.ts';
+import { named, stubProperty } from '../../../support/dom.ts';
 import {
   click,
   closePage,
@@ -11,14 +11,13 @@ import {
   fill,
   find,
   findAll,
-  named,
   newName,
   PROMPT,
-  press,
   textsOf,
   until,
   untilText,
   useControl,
+  waitAndPress,
 } from '../../workbench/page.tsx';
 import { openLab } from './lab-page.tsx';
 
@@ -30,24 +29,24 @@ const DIALOG = '[role=dialog]';
 const reduceMotion = () => stubProperty(window.happyDOM.settings.device, 'prefersReducedMotion', 'reduce');
 
 async function takeHints(count: number): Promise<void> {
-  for (let number = 1; number <= count; number++) await press(`Help: hint ${number} of ${count}`);
+  for (let number = 1; number <= count; number++) await waitAndPress(`Help: hint ${number} of ${count}`);
 }
 
 const goToNextStep = () => click('.lab-next');
 
 async function choose(answer: string | RegExp): Promise<void> {
-  await press(answer, '.guide form .answer-text');
+  await waitAndPress(answer, '.guide form .answer-text');
   fireEvent.submit(find('.guide form'));
 }
 
 it('help shows its clicks in the web interface, and can be stopped', async () => {
   await openLab('LAB-01', 'click');
   await takeHints(2);
-  await press('Help: show me where');
-  await press('Help: do it for me');
+  await waitAndPress('Help: show me where');
+  await waitAndPress('Help: do it for me');
   await untilText(DIALOG, 'Create Cluster');
   expect(document.activeElement).toBe(named('Help: stop'));
-  await press('Help: stop');
+  await waitAndPress('Help: stop');
   await untilText('.guide-help', /where|for me/);
   expect(find('.lab-next')).toBeNull();
 });
@@ -58,13 +57,13 @@ it('a lab that was finished with help says how much it took', async () => {
   for (const address of ['10.10.20.11', '10.10.20.12']) {
     await takeHints(2);
     await untilText('.guide .click-path', `Link 1: ${address}`);
-    await press('Help: show me where');
-    await press('Help: do it for me');
+    await waitAndPress('Help: show me where');
+    await waitAndPress('Help: do it for me');
     await goToNextStep();
   }
   await untilText('.lab-where', /PMX1 ?echo hello .*PMX2 ?cat /);
   await useControl('tab:PMX1');
-  await press('Open the terminal of PMX1');
+  await waitAndPress('Open the terminal of PMX1');
   await until(() => expect(document.activeElement).toBe(find(PROMPT)));
   await enter('touch /etc/pve/probe.txt');
   await choose('Yes');
@@ -78,35 +77,35 @@ it('a node is isolated under HA without a terminal, and time runs only on reques
   for (const name of ['tree:qemu/100', 'menu:more', 'button:ha.manage', 'submit']) await useControl(name);
   for (const name of ['tree:datacenter', 'page:ha-rules', 'button:node-affinity.add', 'field:resources'])
     await useControl(name);
-  await press(/^100/, `${DIALOG} label`);
+  await waitAndPress(/^100/, `${DIALOG} label`);
   await fill(named('Priority: PMX1', 'input'), '2');
   await fill(named('Priority: PMX2', 'input'), '1');
   await useControl('submit');
   await goToNextStep();
 
   await choose('PMX1 shuts it down cleanly.');
-  await press('Disconnect PMX1');
+  await waitAndPress('Disconnect PMX1');
   await useControl('tab:PMX2');
   await useControl('page:ha');
-  await press('Let time run');
+  await waitAndPress('Let time run');
   await until(() => expect(find('[data-pane=cluster]')).not.toBeNull());
   await untilText('.guide', /What happened: ?It stops because PMX1 resets itself\./);
   await goToNextStep();
   await choose('One to six minutes');
-  await press('Let time run');
+  await waitAndPress('Let time run');
   await choose('The agent lock of PMX1');
   await goToNextStep();
   await useControl('tab:PMX2');
   await untilText(resource, /vm:100.*PMX2/);
-  await press('Reconnect the networks');
+  await waitAndPress('Reconnect the networks');
   await goToNextStep();
   await untilText('.guide h2', 'Lab complete');
 });
 
 it('a step with a fault gives the picture the room, and its sentence is the only caption', async () => {
   await openLab('LAB-02', 'click');
-  await press('Skip');
-  await press('Power off PMX2');
+  await waitAndPress('Skip');
+  await waitAndPress('Power off PMX2');
   await untilText('.tl-strip', 'PMX2');
   expect(textsOf('.tl-head p')).toEqual(['']);
   expect(find('.wb-panes').dataset.terminalSize).toBe('collapsed');
@@ -130,7 +129,7 @@ it('the menu of steps shows an earlier result, and leads back to the open step',
   await enter('pvecm create demo --link0 10.10.10.11');
   await goToNextStep();
   await click('.guide-steps > button');
-  await press(new RegExp(steps[0].title), '.guide-steps button');
+  await waitAndPress(new RegExp(steps[0].title), '.guide-steps button');
   await untilText('.guide-result', steps[0].done.replaceAll('`', ''));
   await click('.guide-actions button');
   expect(textsOf('.guide h2')).toEqual([steps[1].title]);
@@ -141,8 +140,8 @@ it('help reveals the answer to a question, which must still be entered', async (
   reduceMotion();
   const { steps } = await openLab('unlock-guest', 'type');
   await takeHints(steps[0].hints.length);
-  await press('Help: do it for me');
-  await press('Help: show the answer');
+  await waitAndPress('Help: do it for me');
+  await waitAndPress('Help: show the answer');
   const [answer] = textsOf('.lab-answered .answer-text');
   expect(find('.lab-next')).toBeNull();
   await choose(answer);

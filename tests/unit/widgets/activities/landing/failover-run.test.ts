@@ -3,7 +3,7 @@ import { FailoverRun } from '#widgets/activities/landing/failover-run.ts';
 import { clusterView } from '#widgets/workbench/picture/model/index.ts';
 
 /** Presses the main button and lets the clock run until it stops. */
-function press(run: FailoverRun) {
+function playNextFault(run: FailoverRun) {
   const { nextFault: fault, world } = run;
   if (!fault || !world) throw new Error('The cluster is not awake.');
   run.apply({ kind: 'hardware.fault', fault });
@@ -15,12 +15,16 @@ function press(run: FailoverRun) {
 it('fails over within ten seconds of page time, recovers, and fails back', async () => {
   const run = new FailoverRun();
   await run.wake();
-  const { pageMs, view } = press(run);
+  const { pageMs, view } = playNextFault(run);
   expect(pageMs).toBeLessThan(10_000);
   expect(view.summary?.text).toContain('VM 100 is now running on PMX2');
   expect(view.summary?.counters[0]?.ms).toBe(Math.round(run.nowMs.value / 1000) * 1000);
-  expect(press(run).view.replication).toMatchObject({ tone: 'healthy', toFirst: true, toSecond: false });
-  expect(press(run).view.summary?.text).toContain('VM 100 is now running on PMX1');
+  expect(playNextFault(run).view.replication).toMatchObject({
+    tone: 'healthy',
+    toFirst: true,
+    toSecond: false,
+  });
+  expect(playNextFault(run).view.summary?.text).toContain('VM 100 is now running on PMX1');
   run.reset();
   expect(run.nextFault).toEqual({ kind: 'power-off', host: 'PMX1' });
 });
@@ -29,7 +33,7 @@ it('stops by itself when no failover is possible', async () => {
   const run = new FailoverRun();
   await run.wake();
   run.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: 'zeuge' } });
-  expect(press(run).view.summary?.text).toBe('No node has quorum, so VM 100 cannot start.');
+  expect(playNextFault(run).view.summary?.text).toBe('No node has quorum, so VM 100 cannot start.');
 });
 
 it.each(['de', 'en'])('calls the QDevice by the name that the picture shows (%s)', async (lang) => {

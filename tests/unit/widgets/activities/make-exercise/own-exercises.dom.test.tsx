@@ -5,7 +5,16 @@ import { ownExercises } from '#widgets/ui/files/document-store.ts';
 import { SHARED_DRILL, SHARED_PAPER_LAB } from '../../../course/exercise/shared-files.ts';
 import { chooseFiles } from '../../../support/choose-files.ts';
 import { agree, decline } from '../../../support/question.ts';
-import { fieldOf, fill, find, openPage, press, textsOf, until, untilText } from '../../workbench/page.tsx';
+import {
+  fieldOf,
+  fill,
+  find,
+  openPage,
+  textsOf,
+  until,
+  untilText,
+  waitAndPress,
+} from '../../workbench/page.tsx';
 
 /** happy-dom has no workers, so this one checks the files in the page. */
 class PageWorker extends EventTarget {
@@ -43,13 +52,13 @@ it('imports only exercises that pass the check, and overwrites none', async () =
 it('keeps edited texts while their dialog is closed, and saves them after the check', async () => {
   ownExercises.write('count-votes', SHARED_PAPER_LAB);
   openPage(<OwnExercises lang="en" />);
-  await press('Edit texts');
+  await waitAndPress('Edit texts');
   await fill(fieldOf('Title'), 'Edited');
-  await press(/Close$/);
+  await waitAndPress(/Close$/);
   await untilText('.maker-list', 'not saved yet');
   expect(ownExercises.read('count-votes')).toBe(SHARED_PAPER_LAB);
-  await press('Edit texts');
-  await press('Check and save');
+  await waitAndPress('Edit texts');
+  await waitAndPress('Check and save');
   await untilText('.maker-name', 'Edited');
   expect(textsOf('.maker-list')[0]).not.toContain('not saved yet');
   expect(ownExercises.read('count-votes')).toContain('Edited');
@@ -58,10 +67,10 @@ it('keeps edited texts while their dialog is closed, and saves them after the ch
 it('asks before it deletes an exercise', async () => {
   ownExercises.write('count-votes', SHARED_PAPER_LAB);
   openPage(<OwnExercises lang="en" />);
-  await press('Delete');
+  await waitAndPress('Delete');
   await decline();
   expect(ownExercises.ids()).toEqual(['count-votes']);
-  await press('Delete');
+  await waitAndPress('Delete');
   await agree();
   expect(ownExercises.ids()).toEqual([]);
 });

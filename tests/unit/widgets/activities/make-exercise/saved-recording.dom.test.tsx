@@ -26,10 +26,10 @@ import {
   fill,
   find,
   openPage,
-  press,
   textsOf,
   until,
   untilText,
+  waitAndPress,
 } from '../../workbench/page.tsx';
 import {
   changedRun,
@@ -87,7 +87,7 @@ it('a recording that is rescued from a full storage opens again with its start a
   const makeRoom = fillStorage();
   await enter('systemctl stop pveproxy');
   await echo('broken');
-  await press('Mark the start');
+  await waitAndPress('Mark the start');
   await enter('systemctl start pveproxy');
   await echo('repaired');
   const file = await exportFromNotice();
@@ -97,7 +97,7 @@ it('a recording that is rescued from a full storage opens again with its start a
   await openMakeExercise();
   expect(textsOf('.term-log').join()).not.toContain('pveproxy');
   chooseFiles(find('[type=file]'), { 'draft.json': file });
-  await press('Choose the goals');
+  await waitAndPress('Choose the goals');
   await until(() => expect(fieldOf(/pveproxy is running on PMX1/).checked).toBe(true));
   expect(readDraft().marks).toHaveLength(2);
 });
@@ -118,10 +118,10 @@ it('asks before a run from the sandbox replaces a cluster whose start is not mar
 it('asks before another exercise replaces the recording and its texts', async () => {
   storeDraft({ ...EMPTY_DRAFT, stage: 'share', id: 'deleted', words: { title: 'Mine', steps: [] } });
   await openMakeExercise();
-  await press('Make another exercise');
+  await waitAndPress('Make another exercise');
   await decline();
   expect(readDraft().words.title).toBe('Mine');
-  await press('Make another exercise');
+  await waitAndPress('Make another exercise');
   await agree();
   await until(() => expect(readDraft()).toEqual(EMPTY_DRAFT));
 });
@@ -132,17 +132,17 @@ it('keeps the chosen goals and the texts of a step that is reopened', async () =
   await openMakeExercise();
   await enter('systemctl stop pveproxy');
   await echo('broken');
-  await press('Mark the start');
+  await waitAndPress('Mark the start');
   await enter('systemctl start pveproxy');
   await echo('repaired');
-  await press('Choose the goals');
+  await waitAndPress('Choose the goals');
   const goal = () => until(() => fieldOf(/pveproxy is running on PMX1/));
   (await goal()).click();
-  await press('Back');
-  await press('Choose the goals');
+  await waitAndPress('Back');
+  await waitAndPress('Choose the goals');
   expect((await goal()).checked).toBe(false);
   (await goal()).click();
-  await press('Write the task');
+  await waitAndPress('Write the task');
   await fill(await until(() => fieldOf('Title')), 'Renamed');
   expect(readDraft().words).toEqual({ title: 'Renamed', steps });
 });

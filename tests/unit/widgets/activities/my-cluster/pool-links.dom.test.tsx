@@ -6,15 +6,10 @@ import { poolFragments } from '#widgets/activities/my-cluster/pool-links.ts';
 import CapacityCalculator from '#widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
 import { adoptParts } from '#widgets/ui/frame/address.ts';
 import { clusterOf } from '../../../my-cluster/support.ts';
+import { press } from '../../../support/dom.ts';
 import { inLanguage } from '../../../support/language.ts';
 import { open } from '../../explorables/zfs/expand-pool/pasting.tsx';
-import {
-  commands,
-  preparePage,
-  press,
-  screen,
-  textsOf,
-} from '../../explorables/zfs/expand-pool/tool-page.ts';
+import { commands, preparePage, screen, textsOf } from '../../explorables/zfs/expand-pool/tool-page.ts';
 
 preparePage();
 
@@ -66,7 +61,7 @@ it('passes placeholders for the names, and marks guessed sizes until they are re
   expect(commands()).toContain('zpool replace -w POOL DISK1 NEW1');
   expect(textsOf('.pool-next .widget-note').join()).toContain('POOL stands for the pool');
   press('More about the pool');
-  const row = within(await screen().findByRole('group', { name: /^Data vdev/ }, { timeout: 20_000 }));
+  const row = within(await screen().findByRole('group', { name: /^Data vdev/ }));
   fireEvent.change(row.getByLabelText('Disks per vdev'), { target: { value: '4' } });
   expect(textsOf('.pool-sentence b').join()).toContain('4');
   expect(textsOf('.pool-notes').join()).toContain(ASSUMED);

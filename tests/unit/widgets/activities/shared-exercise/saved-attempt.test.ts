@@ -18,7 +18,7 @@ import { ATTEMPT_KEY, fakeBrowser } from './task-page.ts';
 
 const bound = (text: string) => bindStandalone(readStandaloneExercise(text).file, 'en', {});
 
-describe('the work on a lab', { timeout: 120_000 }, () => {
+describe('the work on a lab', () => {
   it.each(['LAB-02', 'L0.1'])('passes for %s, with a reload after each step', async (id) => {
     const lab = await loadExercise(id, 'de');
     const { store, visit, fields, work } = fakeBrowser();
@@ -72,7 +72,7 @@ describe('the work on a lab', { timeout: 120_000 }, () => {
   });
 });
 
-describe('the work on a drill', { timeout: 120_000 }, () => {
+describe('the work on a drill', () => {
   it('is judged where a recorded drill was solved, and may include any job on offer', async () => {
     const { visit, work } = fakeBrowser();
     const page = await visit(bound(SHARED_DRILL));

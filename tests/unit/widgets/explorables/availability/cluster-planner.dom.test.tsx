@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import Planner from '#widgets/explorables/availability/cluster-planner/ClusterPlanner.tsx';
 import { readMoney } from '#widgets/explorables/availability/cluster-planner/notation.ts';
 import { timeText } from '#widgets/explorables/availability/cluster-planner/texts.ts';
-import { playFrames } from '../../../support/dom.ts';
+import { playFrames, press } from '../../../support/dom.ts';
 import {
   choose,
   expectLinkRestores,
@@ -11,7 +11,6 @@ import {
   field,
   leave,
   open,
-  press,
   reset,
   shown,
   unfold,

@@ -68,7 +68,7 @@ describe('a guess has no outcome initially, and the right one after the action',
     expect(fasterToRecover(presetOf(NO_FAULT), {})).toBeUndefined();
     for (const preset of ['F3', 'F4'])
       expect(fasterToRecover(preset, faultResults(preset, 'en'))).toBe('same');
-  }, 60_000);
+  });
 
   it('about seven years in ten have no outage', () => {
     const { rates } = requestOf(yearsCodec('years').opening, 1);
@@ -76,7 +76,7 @@ describe('a guess has no outcome initially, and the right one after the action',
     expect(outageFreeYearsAnswer(summarise([...simulateYears('dual-node', rates, 50, 1)].flat()))).toBe(
       'most',
     );
-  }, 60_000);
+  });
 });
 
 describe('a block diagram with failed blocks', () => {

@@ -6,6 +6,7 @@ import Calculator from '#widgets/explorables/availability/calculator/Calculator.
 import FailurePoints from '#widgets/explorables/availability/failure-points/FailurePoints.tsx';
 import NinesRuler from '#widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
 import OutageTimeline from '#widgets/explorables/availability/outage-timeline/OutageTimeline.tsx';
+import { press } from '../../../support/dom.ts';
 import {
   choose,
   expectLinkRestores,
@@ -14,7 +15,6 @@ import {
   leave,
   list,
   open,
-  press,
   reset,
   shown,
   slide,
@@ -46,7 +46,7 @@ describe('the calculator', () => {
     write(/MTTR/, '4');
     press(/^Cluster ?99/);
     expectShown('at least 4.57 years');
-    press('Ceph');
+    press(/^Ceph/);
     expectShown('all nodes and take 8 hours');
     expectLinkRestores();
   });
@@ -72,7 +72,7 @@ describe('the calculator', () => {
 
   it('shows the outages of an example on the tool’s page, and keeps the example in the link', () => {
     open(<Calculator lang="en" isTool />);
-    press('Ceph');
+    press(/^Ceph/);
     expect(shown('.calc-outages')).toMatch(
       /Average length of one outage: 27\.8 min.*per year: 9\.27 min.*square stands for 1 h/,
     );
@@ -157,7 +157,8 @@ it('outages are added to the timeline, edited and removed', () => {
 describe('the block diagram', () => {
   it('gets a second switch, which is moved out of its group and removed', () => {
     open(<BlockDiagram lang="de" />);
-    press(/^Switch ?99/, '„Switch“ verdoppeln');
+    press(/^Switch ?99/);
+    press('„Switch“ verdoppeln');
     expectShown('Der Dienst ist zu 99,84 % verfügbar und fällt 14 h im Jahr aus');
     press('Nach vorn');
     expectShown('„Switch“ ist ausgewählt und steht an Stelle 2 von 6');
@@ -186,7 +187,9 @@ describe('the block diagram', () => {
 
 it('three single points of failure are found and removed', () => {
   open(<FailurePoints lang="en" preset="stages" />);
-  press('Fail Switch', 'Fail UPS', 'Fail PMX1');
+  press('Fail Switch');
+  press('Fail UPS');
+  press('Fail PMX1');
   expectShown('failure found: 3 of 3');
   tick('Second switch');
   tick('Second UPS');

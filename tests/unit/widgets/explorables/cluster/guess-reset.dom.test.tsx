@@ -1,6 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import QuorumExplorer from '#widgets/explorables/cluster/quorum/QuorumExplorer.tsx';
-import { button, expectShown, open, press } from '../widget-page.ts';
+import { press } from '../../../support/dom.ts';
+import { button, expectShown, open } from '../widget-page.ts';
 import { preparePage } from '../zfs/expand-pool/tool-page.ts';
 
 preparePage();

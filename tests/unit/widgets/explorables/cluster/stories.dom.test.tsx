@@ -6,19 +6,22 @@ import FailoverExplorer from '#widgets/explorables/cluster/failover/FailoverExpl
 import MigrationExplorer from '#widgets/explorables/cluster/migration/MigrationExplorer.tsx';
 import QuorumExplorer from '#widgets/explorables/cluster/quorum/QuorumExplorer.tsx';
 import ReplicationExplorer from '#widgets/explorables/cluster/replication/ReplicationExplorer.tsx';
-import { expectLinkRestores, expectShown, open, press, shown, slide, tick } from '../widget-page.ts';
+import { press } from '../../../support/dom.ts';
+import { expectLinkRestores, expectShown, open, shown, slide, tick } from '../widget-page.ts';
 import { preparePage } from '../zfs/expand-pool/tool-page.ts';
 
 preparePage();
 
 it('a split cluster has no quorum until a QDevice breaks the tie', () => {
   open(<QuorumExplorer lang="en" preset="majority" />);
-  press('Both sides', 'Cut link: PMX2 – PMX3');
+  press('Both sides');
+  press('Cut link: PMX2 – PMX3');
   expectShown('Not quite. Answer: Neither side');
   expectShown('No group of nodes has the 3 votes that quorum needs.');
   tick('QDevice');
   tick('HA resources');
-  press('Cut link: PMX1 – QDevice', 'Repair link: PMX1 – QDevice');
+  press('Cut link: PMX1 – QDevice');
+  press('Repair link: PMX1 – QDevice');
   expectShown('PMX3 and PMX4 have quorum. PMX1 and PMX2 are reset');
   expectLinkRestores();
 });
@@ -40,7 +43,8 @@ it('a migration over a slow network ends only with throttling', () => {
 it('a short lock timeout lets the VM run twice', () => {
   open(<FailoverExplorer lang="en" preset="fencing" timeouts={HA_TIMEOUTS} bootS={40} />);
   expectShown('Ready to take over');
-  press('1 minute', 'Cut off PMX1');
+  press('1 minute');
+  press('Cut off PMX1');
   expectShown('You guessed right.');
   slide('Lock timeout', 'min');
   expectShown('For 30 s, the VM runs twice and writes conflicting data');
@@ -61,7 +65,9 @@ it('failed runs add to what replication loses', () => {
 it('a Ceph write is acknowledged after four steps, also with a fourth node', () => {
   open(<CephExplorer lang="en" preset="write" />);
   tick('Fourth node');
-  press('Next', 'Next', 'Next');
+  press('Next');
+  press('Next');
+  press('Next');
   expect(shown()).not.toContain('VM 100: saved');
   press('Next');
   expectShown('VM 100: saved');

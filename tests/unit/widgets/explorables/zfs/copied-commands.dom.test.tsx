@@ -2,9 +2,10 @@ import { act, fireEvent, render } from '@testing-library/preact/pure';
 import { expect, it } from 'vitest';
 import CapacityCalculator from '#widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
 import { adoptParts } from '#widgets/ui/frame/address.ts';
+import { press } from '../../../support/dom.ts';
 import { statusText, TWO_MIRRORS } from '../../../support/pool-outputs.ts';
 import { paste } from './expand-pool/pasting.tsx';
-import { commands, preparePage, press, screen, textsOf } from './expand-pool/tool-page.ts';
+import { commands, preparePage, screen, textsOf } from './expand-pool/tool-page.ts';
 
 preparePage();
 

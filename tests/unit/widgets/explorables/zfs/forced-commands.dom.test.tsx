@@ -19,7 +19,7 @@ function textOf(Widget, fields: string, awaited: RegExp): Promise<string> {
     }
     expect(document.body.textContent).toMatch(awaited);
     return document.body.textContent;
-  }, 20_000);
+  });
 }
 
 const POOL = 'level:free,disks:4*hdd4~2*ssd960,vdevs:raidz2.0-3,used:10';

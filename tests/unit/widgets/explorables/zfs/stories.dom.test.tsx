@@ -11,6 +11,7 @@ import RebuildRisk from '#widgets/explorables/zfs/rebuild-risk/RebuildRisk.tsx';
 import PoolSpace from '#widgets/explorables/zfs/shared-blocks/PoolSpace.tsx';
 import SnapshotBlocks from '#widgets/explorables/zfs/shared-blocks/SnapshotBlocks.tsx';
 import StorageLayers from '#widgets/explorables/zfs/storage-layers/StorageLayers.tsx';
+import { press } from '../../../support/dom.ts';
 import {
   button,
   choose,
@@ -19,7 +20,6 @@ import {
   field,
   leave,
   open,
-  press,
   reset,
   shown,
   slide,
@@ -54,7 +54,8 @@ it('a bit that is flipped by keyboard reaches the application on RAID-1', () => 
 
 it('a synchronous write survives a torn uberblock', () => {
   open(<TxgCut lang="en" />);
-  press(/Uberblock half written/, 'Pull the plug');
+  press(/Uberblock half written/);
+  press('Pull the plug');
   tick('synchronously');
   expectShown('uses the previous one. After the restart, ZFS restores the order');
   expectLinkRestores();
@@ -66,10 +67,19 @@ it.each([
     TreeFlip,
     () => {
       choose('Pool', 'single');
-      press(/Damage block D/, 'Run scrub');
+      press(/Damage block D/);
+      press('Run scrub');
     },
   ],
-  ['the write hole', StripeCut, () => press('Start the write', 'Pull the plug', /Fail disk: D₃/)],
+  [
+    'the write hole',
+    StripeCut,
+    () => {
+      press('Start the write');
+      press('Pull the plug');
+      press(/Fail disk: D₃/);
+    },
+  ],
   [
     'the risk of a rebuild',
     RebuildRisk,
@@ -81,8 +91,14 @@ it.each([
   [
     'an incremental send',
     SnapshotBlocks,
-    () =>
-      press(/Take snapshot$/, /Send to PMX2$/, /overwrite F1$/, /Take snapshot$/, /Clone$/, /Send to PMX2$/),
+    () => {
+      press(/Take snapshot$/);
+      press(/Send to PMX2$/);
+      press(/overwrite F1$/);
+      press(/Take snapshot$/);
+      press(/Clone$/);
+      press(/Send to PMX2$/);
+    },
   ],
   ['a runaway dataset', PoolSpace, () => slide('Data in /var', 'max')],
 ])('the link restores %s, and Reset takes it back', (_, Widget, cause) => {
@@ -159,11 +175,11 @@ describe('the capacity calculator', () => {
     expectShown('Creating it needs -f');
     expect(field('Command that creates').value).toMatch(/-f .* sdf special mirror sdg sdh$/);
     expectLinkRestores('.widget-stage');
-    press('sdg');
+    press('sdg 960 GB');
     expectShown('The pool is degraded');
     hit('ArrowRight');
     expect(document.activeElement).toBe(button('sdh'));
-    press('sdh');
+    press('sdh 960 GB');
     expectShown('The pool is lost');
     expect(shown('.vb-board')).not.toContain('tolerates');
     reset();

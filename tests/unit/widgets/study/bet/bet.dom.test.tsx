@@ -1,7 +1,8 @@
 import { expect, it, vi } from 'vitest';
 import BetWidget from '#widgets/study/bet/Bet.tsx';
+import { press } from '../../../support/dom.ts';
 import { agree, decline, expectNoQuestion } from '../../../support/question.ts';
-import { expectShown, leave, open, press, reset, shown, write } from '../../explorables/widget-page.ts';
+import { expectShown, leave, open, reset, shown, write } from '../../explorables/widget-page.ts';
 import { prepareProgress, rereadProgress } from '../saved-progress.ts';
 
 prepareProgress();

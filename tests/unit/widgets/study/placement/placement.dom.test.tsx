@@ -4,10 +4,11 @@ import Placement from '#widgets/study/placement/Placement.tsx';
 import { PlacementResult } from '#widgets/study/placement/PlacementResult.tsx';
 import { progressStore } from '#widgets/ui/progress/store.ts';
 import { course, MODULES } from '../../../course/advice/learners.ts';
-import { LOADING, serveQuestions } from '../../../released/questions.ts';
+import { serveQuestions } from '../../../released/questions.ts';
+import { press } from '../../../support/dom.ts';
 import { inLanguage } from '../../../support/language.ts';
 import { agree, decline } from '../../../support/question.ts';
-import { open, press, shown } from '../../explorables/widget-page.ts';
+import { open, shown } from '../../explorables/widget-page.ts';
 import { prepareProgress } from '../saved-progress.ts';
 
 prepareProgress();
@@ -18,16 +19,21 @@ async function begin(): Promise<void> {
   vi.stubGlobal('fetch', serveQuestions);
   open(<Placement lang="en" course={course} modules={[MODULE]} />);
   press('Start the test');
-  await vi.waitFor(() => expect(document.querySelector('legend')).not.toBeNull(), LOADING);
+  await vi.waitFor(() => expect(document.querySelector('legend')).not.toBeNull());
 }
 
 it('continues a closed test where it was left, unless its answers are discarded', async () => {
   await begin();
-  press('I don’t know', 'Close', 'Continue the test');
+  press('I don’t know');
+  press('Close and continue later');
+  press('Continue the test');
   expect(shown('.question-label')).toMatch(/^Question 2 of/);
-  press('Close', 'Cancel the test');
+  press('Close and continue later');
+  press('Cancel the test');
   await decline();
-  press('Continue the test', 'Close', 'Cancel the test');
+  press('Continue the test');
+  press('Close and continue later');
+  press('Cancel the test');
   await agree();
   expect(document.activeElement.textContent).toBe('Start the test');
 });
@@ -49,7 +55,7 @@ it('asks before a new test over a result, which stays if that test is cancelled'
   expect(progressStore.get('quizzes', 'placement')).toBeUndefined();
   press('Repeat the test');
   await agree();
-  await vi.waitFor(() => press('Close'), LOADING);
+  await vi.waitFor(() => press('Close and continue later'));
   press('Cancel the test');
   expect(shown('.quiz-result-title')).toMatch(/^0 of/);
   expect(progressStore.get('placement', 'result')).toEqual(result);

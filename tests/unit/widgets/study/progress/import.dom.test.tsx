@@ -14,7 +14,7 @@ import { withErrorBoundary } from '#widgets/ui/frame/ErrorBoundary.tsx';
 import { progressStore } from '#widgets/ui/progress/store.ts';
 import { SHARED_PAPER_LAB } from '../../../course/exercise/shared-files.ts';
 import { chooseFiles } from '../../../support/choose-files.ts';
-import { closePage, find, openPage, press, until, untilText } from '../../workbench/page.tsx';
+import { closePage, find, openPage, until, untilText, waitAndPress } from '../../workbench/page.tsx';
 
 /** happy-dom has no workers, so this one grades in the page. */
 class PageWorker extends EventTarget {
@@ -55,7 +55,7 @@ it('keeps the pass at an assignment that only the file has, and then finds nothi
   const assigned = withAssignment(EMPTY_PROGRESS, assignment, 1);
   openWith(TASK, WRONG);
   choose(assigned, TASK, RIGHT, 1);
-  await press('Merge with my progress');
+  await waitAndPress('Merge with my progress');
   await untilText('[role=status]', 'has been imported');
   expect(progressStore.get('runs', TASK)).toEqual(RIGHT);
   choose(assigned, TASK, WRONG, Date.now() + 1000);
@@ -78,7 +78,7 @@ it('keeps both attempts at a shared exercise, whose page then keeps the better o
   openWith(id, WRONG);
   choose(EMPTY_PROGRESS, id, RIGHT, 1);
   await untilText('.import-preview', 'Both attempts are kept');
-  await press('Merge with my progress');
+  await waitAndPress('Merge with my progress');
   await untilText('[role=status]', 'has been imported');
   closePage();
   const Page = withErrorBoundary(LinkedExercise);

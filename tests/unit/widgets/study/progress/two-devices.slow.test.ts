@@ -103,7 +103,7 @@ const sessions = (day, style, tenths, practice) => ({
 const strong = (day) => sessions(day, {}, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9], Array(12).fill(true));
 const weak = (day) => sessions(day, { isHarmful: true, takesHint: true }, [9], [false, true]);
 
-it('loses no pass, score, level or skip, in either direction', { timeout: 300_000 }, async () => {
+it('loses no pass, score, level or skip, in either direction', async () => {
   const differing = new Set();
   const property = fc.property(plans, plans, async (one, two) => {
     const [a, b] = [await recordAfter(one), await recordAfter(two)];

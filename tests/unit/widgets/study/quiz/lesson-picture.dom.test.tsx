@@ -5,8 +5,9 @@ import { trackReadingProgress } from '#site/client/reading-progress.ts';
 import { builtPictureQuestion, pictureEntries } from '#site/quizzes/pictures.ts';
 import LessonPicture from '#widgets/study/quiz/LessonPicture.tsx';
 import { progressStore } from '#widgets/ui/progress/store.ts';
-import { LOADING, serveQuestions } from '../../../released/questions.ts';
+import { serveQuestions } from '../../../released/questions.ts';
 import { find, openPage, storeRecord } from '../../../site/client/progress-page.ts';
+import { press } from '../../../support/dom.ts';
 
 const ID = 'M5-P1';
 const entry = pictureEntries('en').find(({ id }) => id === ID);
@@ -36,13 +37,13 @@ function answer(at) {
 const event = () => find('.picture-stage').dataset.event;
 
 it('stores the answer, remembers a miss after another try, and makes no flash card', async () => {
-  const { getByText } = await open();
+  await open();
   expect(find('.button-primary')).toBeNull();
   answer(WRONG);
   expect([event(), progressStore.get('answers', ID)]).toEqual(['playing', stored(WRONG)]);
-  fireEvent.click(getByText('Try again'));
+  press('Try again');
   expect(event()).toBe('over');
-  fireEvent.click(getByText('Try again'));
+  press('Try again');
   expect([event(), find('input:checked'), document.activeElement]).toEqual(['waiting', null, find('legend')]);
   answer(RIGHT);
   expect(progressStore.get('answers', ID)).toEqual({ ...stored(RIGHT), wasMissed: true });
@@ -50,11 +51,11 @@ it('stores the answer, remembers a miss after another try, and makes no flash ca
 });
 
 it('shows a stored answer without playing the event, and does not store the twin’s', async () => {
-  const { getByText } = await open({ [ID]: stored(WRONG) });
+  await open({ [ID]: stored(WRONG) });
   expect([event(), find('input:checked').value]).toEqual(['over', String(WRONG)]);
   vi.stubGlobal('fetch', serveQuestions);
-  fireEvent.click(getByText(question.twin.label));
-  await vi.waitFor(() => expect(event()).toBe('waiting'), LOADING);
+  press(question.twin.label);
+  await vi.waitFor(() => expect(event()).toBe('waiting'));
   answer(RIGHT);
   expect([event(), progressStore.get('answers', ID)]).toEqual(['playing', stored(WRONG)]);
 });

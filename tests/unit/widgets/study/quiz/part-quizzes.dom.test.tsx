@@ -11,8 +11,9 @@ import { pictureTexts } from '#widgets/study/pictures/texts.ts';
 import PartQuizzes from '#widgets/study/quiz/PartQuizzes.tsx';
 import { writeAnchor } from '#widgets/ui/frame/address.ts';
 import { progressStore } from '#widgets/ui/progress/store.ts';
-import { LOADING, serveQuestions } from '../../../released/questions.ts';
-import { button, open, press, shown, tick } from '../../explorables/widget-page.ts';
+import { serveQuestions } from '../../../released/questions.ts';
+import { press } from '../../../support/dom.ts';
+import { button, open, shown, tick } from '../../explorables/widget-page.ts';
 import { prepareProgress } from '../saved-progress.ts';
 
 prepareProgress();
@@ -26,8 +27,7 @@ const FINISHED = toSavedRound({
   given: { [POOL.example]: { kind: 'choice', chosen: [0] } },
 });
 
-const see = (selector: string) =>
-  vi.waitFor(() => expect(document.querySelector(selector)).not.toBeNull(), LOADING);
+const see = (selector: string) => vi.waitFor(() => expect(document.querySelector(selector)).not.toBeNull());
 const queue = () => progressStore.get('quizzes', ZFS).round.queue;
 
 function openList(): void {
@@ -38,13 +38,13 @@ function openList(): void {
 it('opens a quiz with pictures at its first question, and keeps the round when it is closed', async () => {
   openList();
   expect(shown('ul')).not.toContain('All parts');
-  press('ZFS');
+  press(/^ZFS/);
   await see('legend');
   const keys = queue();
   expect([keys.length, keys.filter(isPictureKey).length]).toEqual([8, 3]);
-  press('Close');
+  press(/^Close/);
   expect(document.activeElement).toBe(button('ZFS Continue'));
-  press('ZFS');
+  press(/^ZFS/);
   await see('legend');
   expect(queue()).toEqual(keys);
 });
@@ -62,7 +62,7 @@ it('shows the best result, and starts a new round in place of a finished one', a
 it('keeps the round of a newer version until the learner starts another', async () => {
   progressStore.set('quizzes', ZFS, { version: 99 });
   openList();
-  press('ZFS');
+  press(/^ZFS/);
   await see('.quiz-start');
   expect(shown('.quiz-notice')).toContain('newer version');
   expect(progressStore.get('quizzes', ZFS)).toEqual({ version: 99 });
@@ -72,11 +72,13 @@ it('counts a missed picture for its lesson and names its topic, but makes no car
   progressStore.set('quizzes', ZFS, toSavedRound(startRound([POOL.example], 1)));
   const { options, action } = builtPictureQuestion(POOL.example, 'en');
   openList();
-  press('ZFS');
+  press(/^ZFS/);
   await see('legend');
   tick(options.find(({ right }) => !right).text);
   // The first press skips the event.
-  press(action, 'Show result', 'Show result');
+  press(action);
+  press('Show result');
+  press('Show result');
   expect(shown('.quiz-result-title')).toBe('0 of 1');
   expect(shown('.quiz-weakest')).toContain(pictureTexts('en')('topic.pool'));
   expect(readSection(progressStore.record, 'cards').size).toBe(0);

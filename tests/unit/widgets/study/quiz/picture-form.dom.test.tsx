@@ -6,10 +6,10 @@ import { EVENT_S } from '#widgets/study/pictures/drawing.ts';
 import { loadDrawing } from '#widgets/study/pictures/load-drawing.ts';
 import { QuestionForm } from '#widgets/study/quiz/QuestionForm.tsx';
 import { Button } from '#widgets/ui/controls/Button.tsx';
-import { LOADING, serveQuestions } from '../../../released/questions.ts';
-import { playFrames, setInView } from '../../../support/dom.ts';
+import { serveQuestions } from '../../../released/questions.ts';
+import { playFrames, press, setInView } from '../../../support/dom.ts';
 import { inLanguage } from '../../../support/language.ts';
-import { button, press } from '../../explorables/widget-page.ts';
+import { button } from '../../explorables/widget-page.ts';
 
 /** Three mirrors of two disks. The first disk of the second one has failed, so the third target must not fail. */
 const POOL = builtPictureQuestion('M5-P1', 'en');
@@ -69,7 +69,8 @@ it('shows the result before it leads on, if the learner does not wait for the ev
   const onNext = vi.fn();
   ask(undefined, onNext);
   tap(FIRST);
-  press(POOL.action, 'Next');
+  press(POOL.action);
+  press('Next');
   expect(event()).toBe('over');
   expect(onNext).not.toHaveBeenCalled();
   press('Next');
@@ -116,7 +117,7 @@ it('plays the twin without counting its answer', async () => {
   const onSettle = ask({ kind: 'choice', chosen: [RIGHT] });
   const description = one('.cast').getAttribute('aria-label');
   press(POOL.twin.label);
-  await vi.waitFor(() => expect(event()).toBe('waiting'), LOADING);
+  await vi.waitFor(() => expect(event()).toBe('waiting'));
   expect(chosen()).toEqual([]);
   expect(one('.cast').getAttribute('aria-label')).not.toBe(description);
   expect(document.activeElement.textContent).toContain('not scored');

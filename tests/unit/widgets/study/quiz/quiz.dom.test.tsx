@@ -4,7 +4,8 @@ import { SHORT_COURSE_QUIZ } from '#course/progress/short-course.ts';
 import { localBank } from '#site/quizzes/bank.ts';
 import Quiz from '#widgets/study/quiz/Quiz.tsx';
 import { progressStore } from '#widgets/ui/progress/store.ts';
-import { open, press, shown } from '../../explorables/widget-page.ts';
+import { press } from '../../../support/dom.ts';
+import { open, shown } from '../../explorables/widget-page.ts';
 import { prepareProgress } from '../saved-progress.ts';
 
 prepareProgress();
@@ -23,7 +24,7 @@ function openQuiz(module: string, props = {}) {
 }
 
 async function answerWrongly(): Promise<void> {
-  press('Start');
+  press(/^Start/);
   await settle();
   await settle();
   for (const list of document.querySelectorAll('select')) fireEvent.change(list, { target: { value: '0' } });
@@ -32,7 +33,7 @@ async function answerWrongly(): Promise<void> {
 
 it('reports a failed download, and tries it again', async () => {
   openQuiz('M90').mockRejectedValueOnce(new TypeError('Failed to fetch'));
-  press('Start');
+  press(/^Start/);
   await settle();
   expect(shown('.quiz-notice')).toContain('could not be loaded');
   press('Try again');
@@ -74,7 +75,7 @@ it('names the lesson of a miss as the weakest topic, and folds the list of misse
 it('keeps a closed round, and continues it from the start screen', async () => {
   openQuiz('M94');
   await answerWrongly();
-  press('Close');
+  press(/^Close/);
   expect(document.activeElement.textContent).toBe('Continue');
   press('Continue');
   expect(document.querySelector('form').dataset.verdict).toBe('wrong');
@@ -83,8 +84,10 @@ it('keeps a closed round, and continues it from the start screen', async () => {
 it('says after a retry how many questions are still wrong', async () => {
   openQuiz('M95');
   await answerWrongly();
-  press('Show result', 'Retry');
+  press('Show result');
+  press('Retry missed questions');
   for (const list of document.querySelectorAll('select')) fireEvent.change(list, { target: { value: '0' } });
-  press('Check answer', 'Show result');
+  press('Check answer');
+  press('Show result');
   expect(shown('.quiz-result')).toContain('One of your answers is still wrong.');
 });

@@ -6,7 +6,7 @@ import Availability from '#widgets/figures/availability/AvailabilityFigures.tsx'
 import Failover from '#widgets/figures/failover/FailoverFigures.tsx';
 import Ha from '#widgets/figures/ha/HaFigures.tsx';
 import Quorum from '#widgets/figures/quorum/QuorumFigures.tsx';
-import { playFrames, setInView } from '../../../support/dom.ts';
+import { playFrames, press, setInView } from '../../../support/dom.ts';
 
 const control = (name) => within(document.body).getByLabelText(name);
 const find = (selector) => document.querySelector(selector);
@@ -19,11 +19,6 @@ function open(Player, view, isReduced = false) {
   vi.stubGlobal('matchMedia', () => ({ matches: isReduced }));
   render(<Player view={view} lang="en" timeouts={HA_TIMEOUTS} />);
   setInView(find('.live-stages'));
-}
-
-function press(name) {
-  control(name).focus();
-  fireEvent.click(control(name));
 }
 
 function playToRest(afterFrame = () => {}) {
@@ -45,7 +40,7 @@ describe('the prompt', () => {
     expect(prompt()).toEqual(['Next: Switch on PMX1', 'bold']);
     press('Switch on PMX1');
     expect(prompt()).toEqual(['Watch what happens now.', 'retired']);
-    press(/^Step \d+: With HA/);
+    press(/^Step \d+: With HA/, '[aria-label]');
     expect(prompt()).toEqual(['Finished. Read on below.', 'retired']);
     expect(find('[role=status]').textContent).toContain('Finished.');
     press('Again');

@@ -53,7 +53,8 @@ const Player = playerOf({
 });
 
 const control = (name) => within(document.body).getByLabelText(new RegExp(`^${name}(:|$)`));
-const press = (name, detail = 1) => fireEvent.click(control(name), { detail });
+/** Unlike `press`, leaves the focus alone. `count` is the browser's count of consecutive clicks. */
+const clickWithMouse = (name, count = 1) => fireEvent.click(control(name), { detail: count });
 const slide = (name, value) => fireEvent.input(control(name), { target: { value } });
 const stages = () => document.querySelector('.live-stages');
 const sentence = () => document.querySelector('.live-result').textContent.trim();
@@ -83,7 +84,7 @@ describe('the clock', () => {
     expect(isMoving()).toBe(false);
     setInView(stages(), 0.5);
     expect(isMoving()).toBe(true);
-    press('cut');
+    clickWithMouse('cut');
     setInView(stages(), 0.05);
     expect(isMoving()).toBe(true);
     setInView(stages(), 0);
@@ -92,7 +93,7 @@ describe('the clock', () => {
 
   it('runs in real time, and rests exactly at the last stop', () => {
     open();
-    press('cut');
+    clickWithMouse('cut');
     playFrames(1500);
     expect(time()).toBeCloseTo(1.5, 1);
     playFrames(3000);
@@ -121,8 +122,8 @@ describe('the clock', () => {
 
 describe('a playing figure', () => {
   it.each([
-    ['Pause', () => press('Pause'), 0],
-    ['a press on a dot', () => press('Step 2'), 1],
+    ['Pause', () => clickWithMouse('Pause'), 0],
+    ['a press on a dot', () => clickWithMouse('Step 2'), 1],
     ['a drag of the time slider', () => slide('Time', 3), 1.5],
     ['focus on the time slider', () => fireEvent.focus(control('Time')), 0],
     ['a press on the time slider', () => fireEvent.pointerDown(control('Time')), 0],
@@ -130,11 +131,11 @@ describe('a playing figure', () => {
     ['the left arrow at the start', () => fireEvent.keyDown(control('Time'), { key: 'ArrowLeft' }), 0],
   ])('stands still after %s, until Play', (_name, operate, expected) => {
     open();
-    press('cut');
+    clickWithMouse('cut');
     operate();
     expect(isMoving()).toBe(false);
     expect(sentence()).toBe(`${expected} cut`);
-    press('Play');
+    clickWithMouse('Play');
     expect(isMoving()).toBe(true);
   });
 
@@ -143,14 +144,14 @@ describe('a playing figure', () => {
     ['Again', '0'],
   ])('ends a pause with %s', (name, expected) => {
     open();
-    for (const each of ['cut', 'Step 2', name]) press(each);
+    for (const each of ['cut', 'Step 2', name]) clickWithMouse(each);
     expect(sentence()).toBe(expected);
     expect(isMoving()).toBe(true);
   });
 
   it('hides a later action when the reader goes back, and replays it afterwards', () => {
     open();
-    for (const name of ['cut', 'Step 2', 'mend']) press(name);
+    for (const name of ['cut', 'Step 2', 'mend']) clickWithMouse(name);
     slide('Time', 1);
     expect(sentence()).toBe('0.5 cut');
     slide('Time', 6);
@@ -161,7 +162,7 @@ describe('a playing figure', () => {
 describe('a story', () => {
   it('shows only its short sentence while it plays, for as long as that takes to read', () => {
     open({ view: 'captions' });
-    press('cut');
+    clickWithMouse('cut');
     playFrames(1950);
     expect(sentence()).toBe('Six words need two whole seconds.');
     playFrames(200);
@@ -171,7 +172,7 @@ describe('a story', () => {
   it('speaks the press and the sentence at once, and the reason and the next handle at the end', () => {
     open({ view: 'captions' });
     expect(spoken()).toEqual([]);
-    press('cut');
+    clickWithMouse('cut');
     expect(spoken()).toEqual(['Done: cut', 'Six words need two whole seconds.']);
     playFrames(2200);
     expect(spoken()).toEqual(['Done: cut', 'It is silent. cut', 'Next: start']);
@@ -180,37 +181,37 @@ describe('a story', () => {
   it('has the steps of its stills from the start, which go back and forth', () => {
     open({ view: 'captions' });
     expect(dots()).toBe('●○○');
-    press('Step 3');
+    clickWithMouse('Step 3');
     expect([dots(), sentence()]).toEqual(['○○●', 'It runs twice. cut,start']);
-    press('Step 1');
+    clickWithMouse('Step 1');
     expect([dots(), sentence()]).toEqual(['●○○', 'All is well.']);
-    press('cut');
+    clickWithMouse('cut');
     expect(dots()).toBe('○●○');
   });
 
   it('keeps its last result in view through the next run', () => {
     open({ view: 'captions' });
-    for (const name of ['Step 3', 'Again', 'cut']) press(name);
+    for (const name of ['Step 3', 'Again', 'cut']) clickWithMouse(name);
     expect(lastResult()).toBe('Your previous result: It runs twice.');
-    press('Again');
+    clickWithMouse('Again');
     expect(lastResult()).toBe('Your previous result: It runs twice.');
   });
 
   it('draws attention to its handle only until the reader has operated it', () => {
     open({ view: 'captions' });
     expect(stages().hasAttribute('data-waiting-for-reader')).toBe(true);
-    for (const name of ['cut', 'Again']) press(name);
+    for (const name of ['cut', 'Again']) clickWithMouse(name);
     expect(stages().hasAttribute('data-waiting-for-reader')).toBe(false);
   });
 
   it('keeps the value of a slider in every step', () => {
     open({ view: 'both' });
-    press('cut');
+    clickWithMouse('cut');
     playFrames(1500);
     slide('a', 1);
-    press('Step 1');
+    clickWithMouse('Step 1');
     expect(sentence()).toBe('0 a20');
-    press('Step 4');
+    clickWithMouse('Step 4');
     expect(sentence()).toBe('3 a20,cut');
   });
 });
@@ -218,10 +219,10 @@ describe('a story', () => {
 it('goes from step to step with reduced motion', () => {
   open({ isReduced: true });
   expect([isMoving(), spoken()]).toEqual([false, []]);
-  press('cut');
+  clickWithMouse('cut');
   expect([isMoving(), sentence(), dots()]).toEqual([false, '1 cut', '○●○○']);
   for (const stop of [2, 3, 1]) {
-    press(`Step ${stop + 1}`);
+    clickWithMouse(`Step ${stop + 1}`);
     expect([isMoving(), spoken()[1]]).toEqual([false, `${stop} cut`]);
   }
 });
@@ -229,9 +230,9 @@ it('goes from step to step with reduced motion', () => {
 it('keeps the focus and ignores the rest of a double click when one handle replaces another', () => {
   open();
   control('cut').focus();
-  press('cut');
+  clickWithMouse('cut');
   expect(document.activeElement).toBe(stages());
-  press('mend', 2);
+  clickWithMouse('mend', 2);
   expect(spoken()[0]).toBe('Done: cut');
 });
 
@@ -242,6 +243,6 @@ it('keeps the last value of each slider, and has no clock to control then', () =
   slide('a', 2);
   expect(spoken()).toEqual(['0', 'b20,a40']);
   expect(document.querySelectorAll('button, [type=radio]')).toHaveLength(1);
-  press('Again');
+  clickWithMouse('Again');
   expect(lastResult()).toBe('Your previous result: 0');
 });

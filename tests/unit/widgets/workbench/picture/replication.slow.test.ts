@@ -17,7 +17,6 @@ const WITHOUT_JOBS: Start = { ...DUAL_NODE, workload: { ...DUAL_NODE.workload, g
 const TRIO: Start = { ...DUAL_NODE, cluster: 'trio' };
 const BROKEN_WORDS =
   /stalled|overdue|failed|unreachable|cut off|blocked|not being|no replica|old (copy|disk)/i;
-const TIMEOUT_MS = 60_000;
 
 /** Everything that the picture and its text description say about replication. */
 function replicationIn(world: World) {
@@ -79,7 +78,7 @@ function cluster(start: Start) {
   return { simulation, states, alarms, texts, watch, run, fail, nodeOf };
 }
 
-describe('healthy replication', { timeout: TIMEOUT_MS }, () => {
+describe('healthy replication', () => {
   it('raises no alarm in the demo, except between the power cut and the first replication back', async () => {
     const { start, steps } = await loadExercise('live-demo');
     const simulation = simulationOf(start);
@@ -176,7 +175,7 @@ describe('healthy replication', { timeout: TIMEOUT_MS }, () => {
 
 type Cluster = ReturnType<typeof cluster>;
 
-describe('broken replication', { timeout: TIMEOUT_MS }, () => {
+describe('broken replication', () => {
   const stopScheduler = ({ run }: Cluster) => run('PMX1', 'systemctl stop pvescheduler');
   const cutTarget = ({ fail }: Cluster) => fail('port PMX2 eno1', 'Unplug cable');
 

@@ -1,4 +1,4 @@
-import { act, fireEvent, render } from '@testing-library/preact/pure';
+import { act, render } from '@testing-library/preact/pure';
 import { expect, it, vi } from 'vitest';
 import { encodePlainRun } from '#course/run/saved-run.ts';
 import { followAddress, writePart } from '#widgets/ui/frame/address.ts';
@@ -6,7 +6,7 @@ import { fragmentTo } from '#widgets/ui/frame/fragment.ts';
 import { savedFields, savePart } from '#widgets/ui/frame/saved-part.ts';
 import { SceneNotice } from '#widgets/workbench/scene/SceneNotice.tsx';
 import { useExercise } from '#widgets/workbench/useExercise.ts';
-import { playFrames } from '../../../support/dom.ts';
+import { playFrames, press } from '../../../support/dom.ts';
 import { inLanguage } from '../../../support/language.ts';
 import { toyScene } from './toy-scene.ts';
 
@@ -33,12 +33,11 @@ async function open(name, props = {}) {
   scene.guard.ask = ask;
   const page = render(inLanguage('en', <Page scene={scene} name={name} {...props} />));
   await act(() => scene.wake());
-  const press = (label) => act(() => void fireEvent.click(page.getByText(label)));
   const type = () => {
     act(() => scene.apply(COUNT));
     playFrames(300);
   };
-  return { scene, page, press, type, ask };
+  return { scene, page, type, ask };
 }
 
 it.each([
@@ -47,7 +46,7 @@ it.each([
   ['comes from a newer version', '99-abc'],
 ])('a saved run that %s stays until the learner replaces it', async (name, run) => {
   savePart(name, { run });
-  const { scene, page, press, type } = await open(name);
+  const { scene, page, type } = await open(name);
   expect(scene.guard.wouldLose()).toBe(true);
   type();
   expect(savedFields(name)).toEqual({ run });

@@ -48,11 +48,9 @@ async function eagerRun(scenario: string | Start): Promise<ClusterScene> {
   return scene;
 }
 
-const LONG_TIMEOUT = { timeout: 60_000 };
-
 afterAll(() => void vi.resetModules());
 
-describe('programs on demand', LONG_TIMEOUT, () => {
+describe('programs on demand', () => {
   it('are all listed in the catalog, under their own family', async () => {
     for (const family of Object.values(catalog)) {
       expect(new ProgramTable().add(await family.load()).names).toEqual(new ProgramTable([family]).names);
@@ -67,7 +65,7 @@ describe('programs on demand', LONG_TIMEOUT, () => {
     typeLines(scene);
     expect(scene.pending.value).toHaveLength(LINES.length);
     expect(JSON.stringify(scene.world)).toBe(before);
-    await vi.waitUntil(() => !scene.pending.value, LONG_TIMEOUT);
+    await vi.waitUntil(() => !scene.pending.value);
     expect(scene.world).toEqual(eager.world);
     expect(scene.save()).toBe(eager.save());
   });
@@ -88,18 +86,18 @@ describe('programs on demand', LONG_TIMEOUT, () => {
     const terminals = terminalControllerOf(scene, ['PMX1']);
     terminals.insert('PMX1', 'zpool scr');
     terminals.press('PMX1', { name: 'Tab', ctrl: false, alt: false });
-    await expect.poll(() => terminals.line('PMX1').text, LONG_TIMEOUT).toBe('zpool scrub ');
+    await expect.poll(() => terminals.line('PMX1').text).toBe('zpool scrub ');
     terminals.run('PMX1', 'ls');
     await scene.reset();
     terminals.run('PMX1', 'cat /etc/hostname');
     await registry.load(['ls']);
-    await vi.waitUntil(() => !scene.pending.value, LONG_TIMEOUT);
+    await vi.waitUntil(() => !scene.pending.value);
     expect(scene.world?.shell.sessions.PMX1?.history).toEqual(['cat /etc/hostname']);
   });
 });
 
-describe('rules on demand', LONG_TIMEOUT, () => {
-  const settle = (scene: ClusterScene) => vi.waitUntil(() => !scene.pending.value, LONG_TIMEOUT);
+describe('rules on demand', () => {
+  const settle = (scene: ClusterScene) => vi.waitUntil(() => !scene.pending.value);
 
   async function play(scene: ClusterScene, lines: readonly string[]): Promise<ClusterScene> {
     await scene.wake();

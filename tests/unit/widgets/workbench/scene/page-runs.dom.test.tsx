@@ -6,20 +6,19 @@ import FillLevel from '#widgets/explorables/zfs/fill-level/FillLevel.tsx';
 import { savedFields, workId } from '#widgets/ui/frame/saved-part.ts';
 import { progressStore } from '#widgets/ui/progress/store.ts';
 import FreeWorkbench from '#widgets/workbench/FreeWorkbench.tsx';
-import { stubProperty } from '../../../support/dom.ts';
+import { named, stubProperty } from '../../../support/dom.ts';
 import { unfold } from '../../explorables/widget-page.ts';
 import {
   closePage,
   enter,
   find,
   findAll,
-  named,
   newName,
   openPage,
-  press,
   textsOf,
   until,
   untilText,
+  waitAndPress,
 } from '../page.tsx';
 
 afterEach(closePage);
@@ -56,7 +55,7 @@ const untilPower = (power: string) =>
 it('each preset of the sandbox keeps its own run', async () => {
   const first = newName();
   await openAt('/en/sandbox/', first);
-  await press('Cut power: PMX1');
+  await waitAndPress('Cut power: PMX1');
   const poweredOff = await until(() => ({ run: savedFields(first).run }));
 
   // A cluster stays in memory under its name, so a later visit needs the saved run under a new one.

@@ -24,7 +24,7 @@ function skip(scene: ClusterScene): void {
   while (scene.tick(0));
 }
 
-describe('a scene with a Start', { timeout: 30_000 }, () => {
+describe('a scene with a Start', () => {
   it('begins after the setup, in the language of the page, and resets synchronously', async () => {
     const scene = await loadedDrawing(DUAL_NODE);
     const initial = structuredClone(worldOf(scene));
@@ -100,7 +100,7 @@ describe('a scene with a Start', { timeout: 30_000 }, () => {
   });
 });
 
-describe('skipping to the next event', { timeout: 30_000 }, () => {
+describe('skipping to the next event', () => {
   it('stops at the recovery and reaches the running VM within five presses', async () => {
     const scene = await loadedDrawing(DUAL_NODE);
     scene.apply(POWER_CUT);

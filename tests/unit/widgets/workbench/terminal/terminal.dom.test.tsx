@@ -12,12 +12,12 @@ import {
   find,
   openWorkbench,
   PROMPT,
-  press,
   runIn,
   spoken,
   textsOf,
   until,
   untilText,
+  waitAndPress,
 } from '../page.tsx';
 
 afterEach(closePage);
@@ -40,8 +40,8 @@ it('Undo takes a command back, and typing after a rewind continues from there', 
   await enter('echo first > note');
   await enter('cat note');
   await untilText(LOG, /cat note\s*first/);
-  await press('Undo');
-  await press('Undo');
+  await waitAndPress('Undo');
+  await waitAndPress('Undo');
   await enter('cat note');
   await untilText(LOG, 'No such file or directory');
 
@@ -56,7 +56,7 @@ it('Undo takes a command back, and typing after a rewind continues from there', 
   await fill('[type=range]', '0');
   await enter('echo $((6 * 7))x');
   await untilText('.dialog[open]', 'Discard your later work?');
-  await press('Discard and continue here');
+  await waitAndPress('Discard and continue here');
   await untilText(LOG, '42x');
   expect(textsOf(LOG).join()).not.toContain('No such file');
   expect(find('.tl-present')).toBeNull();
@@ -77,9 +77,9 @@ it('nano is a text field that asks before it closes', async () => {
   const text = await until(() => fieldOf('Contents of note on PMX1'));
   await until(() => expect(document.activeElement).toBe(text));
   await fill(text, 'one\ntwo');
-  await press('Close');
+  await waitAndPress('Close');
   await untilText('.term-panel', 'Save modified buffer?');
-  await press('Yes');
+  await waitAndPress('Yes');
   const name = await until(() => fieldOf(/File Name to Write:/));
   expect(name.value).toBe('note');
   fireEvent.submit(name.form);
@@ -136,7 +136,7 @@ it('a report of a difference goes to the clipboard, with a link to the run', asy
   await openTerminal();
   await chooseInMenu('Report a difference');
   await fill(fieldOf('What would the real command have shown?'), 'forty-two');
-  await press('Copy the report');
+  await waitAndPress('Copy the report');
   await untilText('.term-report', 'Report copied.');
   const report = await navigator.clipboard.readText();
   expect(report).toContain('forty-two');

@@ -104,7 +104,7 @@ describe('the terminal that a widget links to', () => {
       }),
       { numRuns: 40 },
     );
-  }, 60_000);
+  });
 
   it('has the checkpoint of a case that has one', () => {
     expect(

@@ -22,7 +22,7 @@ async function withOpenRequest() {
   return { scene, tab };
 }
 
-describe('a pending request', { timeout: 30_000 }, () => {
+describe('a pending request', () => {
   it('gets its response as time passes', async () => {
     const { scene, tab } = await withOpenRequest();
     scene.advance(6000);

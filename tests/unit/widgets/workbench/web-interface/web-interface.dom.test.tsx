@@ -1,6 +1,7 @@
 /** The web interface in a whole workbench: from a click to the command, the task and the changed page. */
 import { fireEvent } from '@testing-library/preact/pure';
 import { afterEach, expect, it } from 'vitest';
+import { named } from '../../../support/dom.ts';
 import {
   click,
   closePage,
@@ -8,14 +9,13 @@ import {
   fieldOf,
   fill,
   find,
-  named,
   openWorkbench,
-  press,
   speedUp,
   textsOf,
   until,
   untilText,
   useControl,
+  waitAndPress,
 } from '../page.tsx';
 
 afterEach(closePage);
@@ -25,9 +25,9 @@ const PAGE = '.pve-page';
 
 const control = (name: string) => find(`[data-control="${name}"]`);
 const openWeb = () => openWorkbench({ mode: 'click' });
-const pressInDialog = (name: string) => press(name, `${DIALOG} button`);
+const pressInDialog = (name: string) => waitAndPress(name, `${DIALOG} button`);
 
-const tick = (name: string) => press(name, `${DIALOG} :is(label, [type=checkbox])`);
+const tick = (name: string) => waitAndPress(name, `${DIALOG} :is(label, [type=checkbox])`);
 
 async function pressKey(key: string): Promise<void> {
   const before = document.activeElement;
@@ -37,7 +37,7 @@ async function pressKey(key: string): Promise<void> {
 
 async function typeInShell(line: string): Promise<void> {
   await useControl('tree:node/PMX1');
-  await press('Shell', '.pve-title button');
+  await waitAndPress('Shell', '.pve-title button');
   await enter(line);
 }
 
@@ -49,14 +49,14 @@ it('HA is disarmed from a menu and armed again, and the arrow keys lead there', 
   named('Disarm HA').focus();
   await pressKey('ArrowDown');
   expect(document.activeElement).toBe(named('Freeze', '[role=menuitem]'));
-  await press('Freeze', '[role=menuitem]');
+  await waitAndPress('Freeze', '[role=menuitem]');
   await untilText(DIALOG, 'HA does not protect your services');
   await pressInDialog('Yes');
   await untilText(PAGE, 'disarmed, resource mode: freeze');
 
   await pressKey('ArrowLeft');
   expect(document.activeElement).toBe(named('Arm HA'));
-  await press('Arm HA');
+  await waitAndPress('Arm HA');
   await pressInDialog('Yes');
   await untilText(PAGE, 'armed (CRM watchdog active)');
 });
@@ -96,7 +96,7 @@ async function openEmptyNodes(): Promise<void> {
   await openWeb();
   await fill(fieldOf('Cluster'), 'apart');
   await fill(fieldOf('Pool on each node'), 'none');
-  await press('Build this cluster');
+  await waitAndPress('Build this cluster');
   await untilText('.begin [role=status]', 'The new cluster is running.');
   await speedUp();
 }
@@ -104,8 +104,8 @@ async function openEmptyNodes(): Promise<void> {
 it('a pool is created from the chosen disks, with its storage', async () => {
   await openEmptyNodes();
   await useControl('tree:node/PMX1');
-  await press('ZFS', '[role=tab]');
-  await press('Create: ZFS');
+  await waitAndPress('ZFS', '[role=tab]');
+  await waitAndPress('Create: ZFS');
   await fill(await until(() => fieldOf(/^Name/)), 'tank');
   await fill(fieldOf(/^RAID Level/), 'mirror');
   for (const disk of ['/dev/nvme0n1', '/dev/nvme1n1']) await tick(disk);
@@ -119,8 +119,8 @@ it('a pool is created from the chosen disks, with its storage', async () => {
 it('the dialog for a pool takes the focus, offers each control to the keyboard, and closes on Escape', async () => {
   await openEmptyNodes();
   await useControl('tree:node/PMX1');
-  await press('ZFS', '[role=tab]');
-  await press('Create: ZFS');
+  await waitAndPress('ZFS', '[role=tab]');
+  await waitAndPress('Create: ZFS');
   await until(() => expect(document.activeElement).toBe(fieldOf(/^Name/)));
   const disk = named('/dev/nvme0n1', `${DIALOG} :is(label, [type=checkbox])`);
   const create = named('Create', `${DIALOG} button`);
@@ -137,10 +137,10 @@ it("a stopped service is started on the node's System page", async () => {
   await openWeb();
   await speedUp();
   await typeInShell('systemctl stop ssh');
-  await press('System', '[role=tab]');
+  await waitAndPress('System', '[role=tab]');
   await untilText('[data-control="row:sshd"]', 'dead');
   await useControl('row:sshd');
-  await press('Start', `${PAGE} button`);
+  await waitAndPress('Start', `${PAGE} button`);
   await untilText('[data-control="row:sshd"]', 'running');
 });
 
@@ -156,7 +156,7 @@ it('standalone nodes form a cluster with two links', async () => {
   await untilText(`${DIALOG} [role=log]`, 'TASK OK');
   await untilText('.pve-command', 'PMX1# pvecm create demo --link0 10.10.10.11 --link1 10.10.20.11');
   await pressInDialog('Close');
-  await press('Join Information');
+  await waitAndPress('Join Information');
   await pressInDialog('Copy Information');
   await untilText(DIALOG, 'Copied');
 });
@@ -165,7 +165,7 @@ it('a job fails while its storage is limited to one node, and only its log says 
   const STORAGE = '[data-control="tree:storage/PMX2/vmdata"]';
   const openJob = async () => {
     for (const name of ['tree:qemu/100', 'page:replication', 'row:100-0']) await useControl(name);
-    await press('Schedule now');
+    await waitAndPress('Schedule now');
   };
   await openWeb();
   await speedUp();
@@ -173,12 +173,12 @@ it('a job fails while its storage is limited to one node, and only its log says 
   await until(() => expect(find(STORAGE)).toBeNull());
   await openJob();
   await untilText('[data-control="row:100-0"]', 'failed: exit code 255');
-  await press('Log', `${PAGE} button`);
+  await waitAndPress('Log', `${PAGE} button`);
   await untilText(`${DIALOG} [role=log]`, "storage 'vmdata' is not available on node 'PMX2'");
   await pressInDialog('Close');
 
   for (const name of ['tree:datacenter', 'page:storage', 'row:vmdata']) await useControl(name);
-  await press('Edit');
+  await waitAndPress('Edit');
   await useControl('field:nodes');
   await tick('PMX2');
   await pressInDialog('OK');

@@ -2,7 +2,8 @@ import { act } from '@testing-library/preact/pure';
 import { expect, it, vi } from 'vitest';
 import { architectures } from '#course/three-architectures/architectures.ts';
 import Years from '#widgets/explorables/availability/thousand-years/Years.tsx';
-import { expectShown, open, press, tick } from '../../widget-page.ts';
+import { press } from '../../../../support/dom.ts';
+import { expectShown, open, tick } from '../../widget-page.ts';
 
 it('asks the worker for the chosen years, and sums up its results', async () => {
   const worker = Object.assign(new EventTarget(), { postMessage: vi.fn(), terminate() {} });
@@ -10,7 +11,8 @@ it('asks the worker for the chosen years, and sums up its results', async () => 
   const receive = (data) => act(() => void worker.dispatchEvent(new MessageEvent('message', { data })));
   open(<Years lang="en" />);
   tick(/^50$/);
-  press('About 7 in 10', 'Simulate 50 years');
+  press('About 7 in 10');
+  press('Simulate 50 years');
   await vi.waitFor(() => expect(worker.postMessage).toHaveBeenCalled());
   expect(worker.postMessage.mock.lastCall[0]).toMatchObject({ name: 'years', request: { years: 50 } });
 

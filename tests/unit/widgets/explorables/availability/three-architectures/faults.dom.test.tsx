@@ -3,20 +3,9 @@ import { expect, it, vi } from 'vitest';
 import { faultResults } from '#site/worlds/fault-runs.ts';
 import { runComparisonJob } from '#widgets/explorables/availability/three-architectures/job.ts';
 import ThreeArchitectures from '#widgets/explorables/availability/three-architectures/ThreeArchitectures.tsx';
+import { press } from '../../../../support/dom.ts';
 import { prepareProgress, rereadProgress } from '../../../study/saved-progress.ts';
-import {
-  button,
-  choose,
-  field,
-  list,
-  open,
-  press,
-  reload,
-  shown,
-  tick,
-  unfold,
-  write,
-} from '../../widget-page.ts';
+import { button, choose, field, list, open, reload, shown, tick, unfold, write } from '../../widget-page.ts';
 
 prepareProgress();
 

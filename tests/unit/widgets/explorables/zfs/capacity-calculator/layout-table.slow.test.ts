@@ -51,50 +51,46 @@ it('explains equal capacities and the need for IOPS only for VM disks', () => {
   expect(tableFor('file')).not.toContain('VMs');
 });
 
-it.each(CASES)(
-  'agrees with the shell to the byte for %s',
-  (_, design) => {
-    const layouts = layoutsOf(design);
-    const fileRows = rowsOf(design);
-    const volumes = VOLUME_BLOCKS.map((volumeBlockBytes) => {
-      const settings = { owner: 'volume', volumeBlockBytes } as const;
-      return { settings, rows: rowsOf({ ...design, ...settings }) };
-    });
-    expect(fileRows).toHaveLength(layouts.length);
-    expect(fileRows.filter((row) => row.includes(' checked'))).toHaveLength(1);
+it.each(CASES)('agrees with the shell to the byte for %s', (_, design) => {
+  const layouts = layoutsOf(design);
+  const fileRows = rowsOf(design);
+  const volumes = VOLUME_BLOCKS.map((volumeBlockBytes) => {
+    const settings = { owner: 'volume', volumeBlockBytes } as const;
+    return { settings, rows: rowsOf({ ...design, ...settings }) };
+  });
+  expect(fileRows).toHaveLength(layouts.length);
+  expect(fileRows.filter((row) => row.includes(' checked'))).toHaveLength(1);
 
-    for (const [at, layout] of layouts.entries()) {
-      const shell = openShell(zfsSandboxName('pair', { version: layout.version, disks: layout.rack }));
-      const run = (line: string): string => shell.run('PMX1', line).text.trim();
-      const needsForce = run(writeCommand(layout)) !== '';
-      expect(fileRows[at].includes('needs -f')).toBe(needsForce);
-      if (needsForce) expect(run(writeCommand({ ...layout, isForced: true }))).toBe('');
-      const [used, available] = run('zfs list -Hp -o used,avail tank').split('\t').map(Number);
-      const listed = used + available;
-      expect(effectiveBytes(capacityOf(layout))).toBe(listed);
-      expect(fileRows[at]).toContain(`<b>${decimalText(listed, 'en')}</b>`);
+  for (const [at, layout] of layouts.entries()) {
+    const shell = openShell(zfsSandboxName('pair', { version: layout.version, disks: layout.rack }));
+    const run = (line: string): string => shell.run('PMX1', line).text.trim();
+    const needsForce = run(writeCommand(layout)) !== '';
+    expect(fileRows[at].includes('needs -f')).toBe(needsForce);
+    if (needsForce) expect(run(writeCommand({ ...layout, isForced: true }))).toBe('');
+    const [used, available] = run('zfs list -Hp -o used,avail tank').split('\t').map(Number);
+    const listed = used + available;
+    expect(effectiveBytes(capacityOf(layout))).toBe(listed);
+    expect(fileRows[at]).toContain(`<b>${decimalText(listed, 'en')}</b>`);
 
-      for (const { settings, rows } of volumes) {
-        const size = settings.volumeBlockBytes;
-        const volume = `tank/vm${size}`;
-        expect(run(`zfs create -s -V 1G -b ${size} -o compression=off ${volume}`)).not.toContain('cannot');
-        const referencedAfter = (blocks: number): number => {
-          run(`dd if=/dev/urandom of=/dev/zvol/${volume} bs=${size} count=${blocks}; zpool sync tank`);
-          return Number(run(`zfs list -Hp -o refer ${volume}`));
-        };
-        // Both writes need the same metadata, so they differ only by the data blocks.
-        const before = referencedAfter(4);
-        const chargedPerBlock = (referencedAfter(8) - before) / 4;
-        const capacity = capacityOf({ ...layout, ...settings });
-        // ZFS rounds its parity ratio to 512ths. Blocks that differ from their charge only by that fit as it lists them.
-        const isAsListed = Math.abs(size / chargedPerBlock - 1) <= 1 / capacity.vdevs[0].deflateRatio;
-        const fitting = isAsListed ? listed : (listed * size) / chargedPerBlock;
-        expect(Math.abs(effectiveBytes(capacity) - fitting)).toBeLessThanOrEqual(
-          Math.max(0.5, fitting * 2 * Number.EPSILON),
-        );
-        expect(rows[at]).toContain(`<b>${decimalText(fitting, 'en')}</b>`);
-      }
+    for (const { settings, rows } of volumes) {
+      const size = settings.volumeBlockBytes;
+      const volume = `tank/vm${size}`;
+      expect(run(`zfs create -s -V 1G -b ${size} -o compression=off ${volume}`)).not.toContain('cannot');
+      const referencedAfter = (blocks: number): number => {
+        run(`dd if=/dev/urandom of=/dev/zvol/${volume} bs=${size} count=${blocks}; zpool sync tank`);
+        return Number(run(`zfs list -Hp -o refer ${volume}`));
+      };
+      // Both writes need the same metadata, so they differ only by the data blocks.
+      const before = referencedAfter(4);
+      const chargedPerBlock = (referencedAfter(8) - before) / 4;
+      const capacity = capacityOf({ ...layout, ...settings });
+      // ZFS rounds its parity ratio to 512ths. Blocks that differ from their charge only by that fit as it lists them.
+      const isAsListed = Math.abs(size / chargedPerBlock - 1) <= 1 / capacity.vdevs[0].deflateRatio;
+      const fitting = isAsListed ? listed : (listed * size) / chargedPerBlock;
+      expect(Math.abs(effectiveBytes(capacity) - fitting)).toBeLessThanOrEqual(
+        Math.max(0.5, fitting * 2 * Number.EPSILON),
+      );
+      expect(rows[at]).toContain(`<b>${decimalText(fitting, 'en')}</b>`);
     }
-  },
-  60_000,
-);
+  }
+});

@@ -55,4 +55,4 @@ it('agrees with zpool on refusals, vdev names and capacity, to the byte', async 
     { numRuns: 200 },
   );
   expect([...created].sort()).toEqual(['cache', 'data', 'log', 'spare', 'special']);
-}, 120_000);
+});

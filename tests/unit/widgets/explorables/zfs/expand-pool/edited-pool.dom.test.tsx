@@ -2,9 +2,10 @@ import { cleanup, fireEvent, render, within } from '@testing-library/preact/pure
 import { describe, expect, it } from 'vitest';
 import CapacityCalculator from '#widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
 import { adoptParts } from '#widgets/ui/frame/address.ts';
+import { press } from '../../../../support/dom.ts';
 import { listText, statusText, TWO_MIRRORS, TWO_MIRRORS_LIST } from '../../../../support/pool-outputs.ts';
 import { enterText, open, openPasteField, paste } from './pasting.tsx';
-import { commands, preparePage, press, screen, textsOf } from './tool-page.ts';
+import { commands, preparePage, screen, textsOf } from './tool-page.ts';
 
 preparePage();
 
@@ -22,7 +23,7 @@ const ON_PARTITIONS = [
 async function openForm(text: string) {
   await paste(text);
   press('More about the pool');
-  await screen().findByRole('group', { name: 'Data vdev 1' }, { timeout: 20_000 });
+  await screen().findByRole('group', { name: 'Data vdev 1' });
 }
 
 const choose = (row: string, label: string, value: string | number) =>
@@ -35,7 +36,7 @@ function chooseInMenu(name: string | RegExp) {
   // The DOM of these tests has no popovers.
   Object.assign(HTMLElement.prototype, { showPopover() {}, hidePopover() {} });
   fireEvent.click(document.querySelector('.widget-menu > button'));
-  fireEvent.click(screen().getByRole('button', { name, hidden: true }));
+  press(name);
 }
 
 /** The disks that "Larger disks" replaces, which are all that the data vdevs have. */

@@ -6,7 +6,8 @@ import ExpansionGame from '#widgets/explorables/zfs/expand-pool/ExpansionGame.ts
 import { encodePool } from '#widgets/explorables/zfs/pool-setup/pool-link.ts';
 import { adoptParts } from '#widgets/ui/frame/address.ts';
 import { encodeFields } from '#widgets/ui/frame/fragment.ts';
-import { commands, preparePage, press, screen, textsOf } from './tool-page.ts';
+import { press } from '../../../../support/dom.ts';
+import { commands, preparePage, screen, textsOf } from './tool-page.ts';
 
 preparePage();
 
@@ -87,7 +88,7 @@ it('shows no way while a pasted pool is refused, and uses the names of one that 
     `  pool: vm\n state: ${state}\nconfig:\n\n\tNAME STATE READ WRITE CKSUM\n\tvm ${state} 0 0 0\n\t  mirror-2 ${state} 0 0 0\n\t    sdx ONLINE 0 0 0\n\t    sda ${state} 0 0 0\n\nerrors: No known data errors`;
   open();
   press('Paste your zpool status');
-  const field = await screen().findByLabelText('Output of zpool status', {}, { timeout: 20_000 });
+  const field = await screen().findByLabelText('Output of zpool status');
   fireEvent.input(field, { target: { value: status('DEGRADED') } });
   expect(textsOf('.pool-paste [role=status]').join()).toContain('Do not expand “vm” now');
   expect(textsOf('.pool-way')).toEqual([]);

@@ -9,18 +9,8 @@ import { vdevName } from '#simulator/zfs/planner/format.ts';
 import ExpansionGame from '#widgets/explorables/zfs/expand-pool/ExpansionGame.tsx';
 import FromAToB from '#widgets/explorables/zfs/expand-pool/FromAToB.tsx';
 import RemoveCheck from '#widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
-import {
-  button,
-  choose,
-  expectShown,
-  list,
-  open,
-  press,
-  reload,
-  shown,
-  slide,
-  tick,
-} from '../../widget-page.ts';
+import { press } from '../../../../support/dom.ts';
+import { button, choose, expectShown, list, open, reload, shown, slide, tick } from '../../widget-page.ts';
 import { commands, preparePage } from './tool-page.ts';
 
 preparePage();
@@ -43,7 +33,7 @@ it('leads through all puzzles, each of which can be solved', () => {
     expect(list('Puzzle').value).toBe(id);
     let pool = initialPool(level);
     for (const move of solve(level, '2.4', pool)) {
-      press(...buttonsOf(pool, move));
+      for (const name of buttonsOf(pool, move)) press(new RegExp(`^${RegExp.escape(name)}`));
       if (move.verb === 'add') choose('vdev type', move.type);
       expect(commands().replace(' -w', '')).toContain(formatMove(move));
       press('Run');
@@ -69,7 +59,7 @@ it('takes a pool from its sentence, and widens it', () => {
   });
   choose(/^Disks$/, '6');
   expect(shown('.pool-facts')).toMatch(/15\.8 TB.*Any 2 disks/);
-  press('Add one disk');
+  press(/^Add one disk/);
   expect(commands()).toBe(
     'zpool set feature@raidz_expansion=enabled tank && zpool attach -w tank raidz2-0 sdg',
   );
@@ -83,20 +73,23 @@ it('takes a pool from its sentence, and widens it', () => {
 it('refuses to widen a RAIDZ with the version of the talk', () => {
   openGame('level:free');
   tick('Use the older OpenZFS');
-  press('sdd', 'attach to raidz1-0');
+  press(/^sdd/);
+  press('attach to raidz1-0');
   expect(shown('samp')).toContain('can only attach to mirrors and top-level disks');
   expectNoWayOn();
 });
 
 it('loses the pool with a disk that was forced in, but not with one of the RAIDZ', () => {
   openGame('level:free');
-  press('sdd', 'add as');
+  press(/^sdd/);
+  press('add as a new vdev');
   tick('Force (-f)');
-  press('Continue with');
+  press('Continue with this pool');
   reload();
   press('Break a disk');
   expect(shown('.pool-feedback')).toContain('sdd fails, and the whole pool is lost');
-  press('sdd', 'sda');
+  press(/^sdd/);
+  press(/^sda/);
   expect(shown('.pool-feedback')).toContain('sda fails, and all data can still be read');
   press('Undo');
   expect(shown('.pool-facts')).toMatch(/7\.85 TB.*Any one disk/);
@@ -139,7 +132,7 @@ it('lets the reader guess and find the limit of a removal', () => {
   open(<RemoveCheck lang="en" />);
   expect(commands()).toBe('zpool remove -w tank mirror-1');
   expect(decodeURIComponent(document.querySelector('a[href*="/terminal/"]').href)).toMatch(/mirror.*mirror/);
-  press('About 50');
+  press('About 50 %');
   slide('Usage', 'max');
   expect(shown('samp')).toBe('cannot remove mirror-1: out of space');
   expectShown('You guessed right.');

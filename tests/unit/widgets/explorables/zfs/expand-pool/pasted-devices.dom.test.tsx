@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { press } from '../../../../support/dom.ts';
 import { listText, MIRROR, statusText, TWO_MIRRORS_LIST } from '../../../../support/pool-outputs.ts';
 import { enterText, open, paste } from './pasting.tsx';
-import { commands, preparePage, press, screen, textsOf } from './tool-page.ts';
+import { commands, preparePage, screen, textsOf } from './tool-page.ts';
 
 preparePage();
 

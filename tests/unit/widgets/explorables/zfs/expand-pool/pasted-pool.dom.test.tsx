@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { ExpandPool } from '#widgets/explorables/zfs/expand-pool/ExpandPool.tsx';
 import { EXTRAS } from '#widgets/explorables/zfs/expand-pool/extras.ts';
 import { adoptParts } from '#widgets/ui/frame/address.ts';
+import { press } from '../../../../support/dom.ts';
 import { inLanguage } from '../../../../support/language.ts';
 import {
   datasetText,
@@ -14,7 +15,7 @@ import {
 } from '../../../../support/pool-outputs.ts';
 import { gameCodec } from './opened-tool.ts';
 import { open, paste } from './pasting.tsx';
-import { commands, preparePage, press, screen, textsOf } from './tool-page.ts';
+import { commands, preparePage, screen, textsOf } from './tool-page.ts';
 
 preparePage();
 

@@ -2,7 +2,8 @@
 import { cleanup, fireEvent, render } from '@testing-library/preact/pure';
 import ExpansionGame from '#widgets/explorables/zfs/expand-pool/ExpansionGame.tsx';
 import { adoptParts } from '#widgets/ui/frame/address.ts';
-import { press, screen } from './tool-page.ts';
+import { press } from '../../../../support/dom.ts';
+import { screen } from './tool-page.ts';
 
 export function open(hash: string) {
   cleanup();
@@ -12,11 +13,7 @@ export function open(hash: string) {
 
 export async function openPasteField() {
   press('Paste your zpool status');
-  return await screen().findByLabelText<HTMLTextAreaElement>(
-    'Output of zpool status',
-    {},
-    { timeout: 20_000 },
-  );
+  return await screen().findByLabelText<HTMLTextAreaElement>('Output of zpool status');
 }
 
 export async function enterText(value: string) {

@@ -1,5 +1,5 @@
 /** Reads and operates the rendered pool tool. */
-import { cleanup, fireEvent, within } from '@testing-library/preact/pure';
+import { cleanup, within } from '@testing-library/preact/pure';
 import { afterEach, beforeEach, vi } from 'vitest';
 
 const NO_EVENTS = { addEventListener() {}, removeEventListener() {} };
@@ -16,7 +16,6 @@ export function preparePage(): void {
 }
 
 export const screen = () => within(document.body);
-export const press = (name: string | RegExp) => fireEvent.click(screen().getByRole('button', { name }));
 export const textsOf = (selector: string) =>
   [...document.querySelectorAll(selector)].map(({ textContent }) => textContent.replace(/\s+/g, ' ').trim());
 export const commands = () => textsOf('.pool-commands code').join();
