@@ -21,15 +21,8 @@ import { quickSave } from '#widgets/workbench/scene/quick-save.ts';
 import { scriptTargetOf } from '#widgets/workbench/scene/script-target.ts';
 import { labTask, openDrill } from '../../../course/assignment/grading.ts';
 import { customExercise } from '../../../course/assignment/own-exercise.ts';
-import {
-  afterReading,
-  noon,
-  planOf,
-  play,
-  questionOf,
-  right,
-  wrong,
-} from '../../../course/practice/learner.ts';
+import { afterReading, planOf, play, questionOf, right, wrong } from '../../../course/practice/learner.ts';
+import { noon } from '../../../course/practice/small-course.ts';
 import { openLab } from '../../../labs/learner.ts';
 import { openScene } from '../../workbench/scene/open-scene.ts';
 
