@@ -6,10 +6,11 @@ import { EXAMPLE } from '#course/models/expand-pool/own-pool.ts';
 import type { Lang } from '#i18n/language.ts';
 import { Details } from '#widgets/explorables/zfs/expand-pool/Details.tsx';
 import { EXTRAS } from '#widgets/explorables/zfs/expand-pool/extras.ts';
-import { type Feedback, feedbackOf } from '#widgets/explorables/zfs/expand-pool/feedback.ts';
+import { feedbackOf } from '#widgets/explorables/zfs/expand-pool/feedback.ts';
 import type { GameView } from '#widgets/explorables/zfs/expand-pool/game-view.ts';
 import { type Settings, toolCodec } from '#widgets/explorables/zfs/expand-pool/settings.ts';
-import { type Tool, useTool } from '#widgets/explorables/zfs/expand-pool/useTool.ts';
+import type { Feedback, Tool } from '#widgets/explorables/zfs/expand-pool/tool.ts';
+import { useTool } from '#widgets/explorables/zfs/expand-pool/useTool.ts';
 import { htmlIn } from '../../../../support/language.ts';
 
 /** The codec of `<ExpansionGame>`. */
